@@ -1,8 +1,9 @@
-# Generated from src/checks and src/rules by `npm run rules`.
-#
-# Hardware of the servers, as reported by their BMCs. The PromQL is for the BMCs of `/probe`, which have no findings.
-# They are scraped separately, so the rules detect lost scrapes for each member.
+# Generated from src/checks, src/rules and the runbooks by `npm run rules`.
+# The comment above each alert says when it fires. "Key" is the key under `limits:` in rackwatch.yaml. The thresholds that
+# rackwatch applies are not part of the rules: if you change one later, its comment keeps the old value.
 groups:
+  # Hardware of the servers, as reported by their BMCs. The PromQL is for the BMCs of `/probe`, which have no findings.
+  # They are scraped separately, so the rules detect lost scrapes for each member.
   - name: bmc-history
     interval: 4m
     rules:
@@ -40,14 +41,14 @@ groups:
           or last_over_time(bmc:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, adapter, battery, controller, device, fault, id, manager, member, module, nic, number, processor, psu, redundancy, sensor, volume) bmc:rackwatch_alert:closing == 1 and on (cluster, alertname, adapter, battery, controller, device, fault, id, manager, member, module, nic, number, processor, psu, redundancy, sensor, volume, explained) ALERTS{alertstate="firing"}
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
-      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in alerts/README.md.
       - record: bmc:rackwatch_scrapes:lost
         expr: group by (cluster, member) (last_over_time(bmc_up[5m])) unless on (cluster, member) bmc_up
       - record: bmc:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(bmc:rackwatch_scrapes:down[2m30s]))
       - record: rackwatch_scrapes:foreign_bmc_chassis_power_on
         expr: max without (instance, replica, job) (bmc_chassis_power_on unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_chassis_power_on and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_chassis_power_on[5m]) and on (cluster) bmc:rackwatch_scrapes:down
-      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in alerts/README.md.
       - record: bmc:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) bmc:rackwatch_utc_offset_seconds:last and on (cluster) up
       # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
@@ -99,6 +100,8 @@ groups:
       - record: rackwatch_scrapes:bmc_sel_overwrites
         expr: max without (instance, replica, job) (bmc_sel_overwrites) or rackwatch_scrapes:bmc_sel_overwrites and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:bmc_sel_overwrites[5m]) and on (cluster) bmc:rackwatch_scrapes:down
 
+      # Fires when: The BMC reports that its server is off, and the member is not in maintenance.
+      # Delay: 5m. Key: BmcPoweredOff.for
       - alert: BmcPoweredOff
         expr: >-
           rackwatch_scrapes:foreign_bmc_chassis_power_on == 0
@@ -116,21 +119,25 @@ groups:
           runbook_url: /runbooks/BmcPoweredOff.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "49860" # Power state
-          # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
-          verdict: &verdict >-
+          # The state of the alert's cluster and its causes, as on the overview. Notifications start with this text.
+          verdict: &bmc-verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
             {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          # The last minute in which the condition was true, in UTC.
+          last_seen: &bmc-last_seen '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          # The same in the time zone of rackwatch.
+          last_seen_local: &bmc-last_seen_local '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcPoweredOff', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcPoweredOff', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: A power supply reports a failure, or does not match the other one.
+      # Delay: 2m. Key: BmcPsuFailed.for
       - alert: BmcPsuFailed
         expr: >-
           rackwatch_scrapes:foreign_bmc_psu_failed == 1
@@ -148,14 +155,16 @@ groups:
           runbook_url: /runbooks/BmcPsuFailed.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "82999" # Power supplies
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *bmc-verdict
+          last_seen: *bmc-last_seen
+          last_seen_local: *bmc-last_seen_local
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcPsuFailed', cluster=%q, member=%q, psu=%q, id=%q}" $labels.cluster $labels.member $labels.psu $labels.id | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcPsuFailed', cluster=%q, member=%q, psu=%q, id=%q}\" $labels.cluster $labels.member $labels.psu $labels.id | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: A power supply has no input power, or its input voltage is out of range.
+      # Delay: 2m. Key: BmcPsuInputLost.for
       - alert: BmcPsuInputLost
         expr: >-
           rackwatch_scrapes:foreign_bmc_psu_input_lost == 1
@@ -173,14 +182,16 @@ groups:
           runbook_url: /runbooks/BmcPsuInputLost.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "82999" # Power supplies
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *bmc-verdict
+          last_seen: *bmc-last_seen
+          last_seen_local: *bmc-last_seen_local
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcPsuInputLost', cluster=%q, member=%q, psu=%q, id=%q}" $labels.cluster $labels.member $labels.psu $labels.id | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcPsuInputLost', cluster=%q, member=%q, psu=%q, id=%q}\" $labels.cluster $labels.member $labels.psu $labels.id | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: A power supply reports a warning or predicts its failure.
+      # Delay: 15m. Key: BmcPsuFailurePredicted.for
       - alert: BmcPsuFailurePredicted
         expr: >-
           rackwatch_scrapes:foreign_bmc_psu_failure_predicted == 1
@@ -197,14 +208,16 @@ groups:
           runbook_url: /runbooks/BmcPsuFailurePredicted.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "82999" # Power supplies
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *bmc-verdict
+          last_seen: *bmc-last_seen
+          last_seen_local: *bmc-last_seen_local
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcPsuFailurePredicted', cluster=%q, member=%q, psu=%q, id=%q}" $labels.cluster $labels.member $labels.psu $labels.id | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcPsuFailurePredicted', cluster=%q, member=%q, psu=%q, id=%q}\" $labels.cluster $labels.member $labels.psu $labels.id | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: A power supply is missing that was present within the six hours before the alert started.
+      # Delay: 15m. Key: BmcPsuRemoved.for
       # A bay that was always empty is not a fault. The alert keeps itself firing until the power supply is back,
       # because a query over the whole absence would read weeks of samples at each evaluation.
       - alert: BmcPsuRemoved
@@ -226,14 +239,18 @@ groups:
           runbook_url: /runbooks/BmcPsuRemoved.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "82999" # Power supplies
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *bmc-verdict
+          last_seen: *bmc-last_seen
+          last_seen_local: *bmc-last_seen_local
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcPsuRemoved', cluster=%q, member=%q, psu=%q, id=%q}" $labels.cluster $labels.member $labels.psu $labels.id | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcPsuRemoved', cluster=%q, member=%q, psu=%q, id=%q}\" $labels.cluster $labels.member $labels.psu $labels.id | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: A BMC reports a warning or a failure for a drive, or the drive has less than 10 % of its rated write
+      #   endurance left.
+      # Delay: 5m. Key: BmcDriveUnhealthy.for
+      # Threshold: 0.1, applied by rackwatch. Key: BmcDriveUnhealthy
       # Aggregated over the two states that are not healthy.
       - alert: BmcDriveUnhealthy
         expr: >-
@@ -253,14 +270,17 @@ groups:
           runbook_url: /runbooks/BmcDriveUnhealthy.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "63641" # Drives
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *bmc-verdict
+          last_seen: *bmc-last_seen
+          last_seen_local: *bmc-last_seen_local
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcDriveUnhealthy', cluster=%q, member=%q, id=%q}" $labels.cluster $labels.member $labels.id | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcDriveUnhealthy', cluster=%q, member=%q, id=%q}\" $labels.cluster $labels.member $labels.id | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: The BMC reports a fault of a memory module, a processor, a storage controller, a volume, a battery, a
+      #   PCIe device, a network adapter or port, a redundancy group or the BMC itself.
+      # Delay: 5m. Key: BmcPartUnhealthy.for
       # Aggregated over the two states that are not healthy.
       - alert: BmcPartUnhealthy
         expr: >-
@@ -280,14 +300,16 @@ groups:
           runbook_url: /runbooks/BmcPartUnhealthy.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "69712" # Unhealthy parts
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *bmc-verdict
+          last_seen: *bmc-last_seen
+          last_seen_local: *bmc-last_seen_local
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcPartUnhealthy', cluster=%q, member=%q, id=%q, module=%q, processor=%q, controller=%q, volume=%q, battery=%q, manager=%q, device=%q, adapter=%q, nic=%q, redundancy=%q}" $labels.cluster $labels.member $labels.id $labels.module $labels.processor $labels.controller $labels.volume $labels.battery $labels.manager $labels.device $labels.adapter $labels.nic $labels.redundancy | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcPartUnhealthy', cluster=%q, member=%q, id=%q, module=%q, processor=%q, controller=%q, volume=%q, battery=%q, manager=%q, device=%q, adapter=%q, nic=%q, redundancy=%q}\" $labels.cluster $labels.member $labels.id $labels.module $labels.processor $labels.controller $labels.volume $labels.battery $labels.manager $labels.device $labels.adapter $labels.nic $labels.redundancy | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: A BMC reports that its server or chassis is unhealthy as a whole.
+      # Delay: 15m. Key: BmcSystemUnhealthy.for
       # The overall health that the BMC reports, which includes parts that rackwatch cannot read. Aggregated over
       # the two states.
       - alert: BmcSystemUnhealthy
@@ -307,14 +329,17 @@ groups:
           runbook_url: /runbooks/BmcSystemUnhealthy.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "69712" # Unhealthy parts
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *bmc-verdict
+          last_seen: *bmc-last_seen
+          last_seen_local: *bmc-last_seen_local
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcSystemUnhealthy', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcSystemUnhealthy', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: The chassis of a server reports a fault: `power_overload`, `power_interlock`, `power`,
+      #   `power_control`, `drive`, `cooling`, or `intrusion` (the chassis was opened).
+      # Delay: 5m. Key: BmcChassisFault.for
       # If a sensor reports that the chassis is open, BmcSensorFault fires instead.
       - alert: BmcChassisFault
         expr: >-
@@ -335,14 +360,17 @@ groups:
           runbook_url: /runbooks/BmcChassisFault.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "54513" # Faults by chassis
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *bmc-verdict
+          last_seen: *bmc-last_seen
+          last_seen_local: *bmc-last_seen_local
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcChassisFault', cluster=%q, member=%q, fault=%q}" $labels.cluster $labels.member $labels.fault | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcChassisFault', cluster=%q, member=%q, fault=%q}\" $labels.cluster $labels.member $labels.fault | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: Among servers of the same model, the number of different BMC firmware or BIOS versions exceeds 1.
+      # Delay: 1d. Key: BmcFirmwareDiffers.for
+      # Threshold: 1. Key: BmcFirmwareDiffers
       # Aggregated over the servers of one product, which should have equal versions of the BMC, and of the BIOS if
       # it is reported. Versions are compared per protocol, because IPMI and Redfish format the same version
       # differently: "2.78" and "iLO 5 v2.78".
@@ -362,10 +390,12 @@ groups:
           runbook_url: /runbooks/BmcFirmwareDiffers.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "86530" # Firmware
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *bmc-verdict
+          last_seen: *bmc-last_seen
+          last_seen_local: *bmc-last_seen_local
 
+      # Fires when: A sensor of a running server has crossed a critical threshold.
+      # Delay: 2m. Key: BmcSensorCritical.for
       # Covers threshold sensors, including those without a current reading, because a failed fan may have none.
       # States of power supplies, drives and memory have their own alerts: a BMC reports a failed power supply as
       # "critical", although the server has another one. The fans and voltages of a server that is switched off can
@@ -389,14 +419,16 @@ groups:
           runbook_url: /runbooks/BmcSensorCritical.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "97201" # Sensors beyond their limits
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *bmc-verdict
+          last_seen: *bmc-last_seen
+          last_seen_local: *bmc-last_seen_local
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcSensorCritical', cluster=%q, member=%q, sensor=%q, number=%q}" $labels.cluster $labels.member $labels.sensor $labels.number | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcSensorCritical', cluster=%q, member=%q, sensor=%q, number=%q}\" $labels.cluster $labels.member $labels.sensor $labels.number | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: A sensor of a server is beyond its warning threshold.
+      # Delay: 15m. Key: BmcSensorWarning.for
       - alert: BmcSensorWarning
         expr: >-
           max without (state) (rackwatch_scrapes:foreign_bmc_sensor_state{state="noncritical"}) == 1
@@ -416,14 +448,17 @@ groups:
           runbook_url: /runbooks/BmcSensorWarning.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "97201" # Sensors beyond their limits
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *bmc-verdict
+          last_seen: *bmc-last_seen
+          last_seen_local: *bmc-last_seen_local
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcSensorWarning', cluster=%q, member=%q, sensor=%q, number=%q}" $labels.cluster $labels.member $labels.sensor $labels.number | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcSensorWarning', cluster=%q, member=%q, sensor=%q, number=%q}\" $labels.cluster $labels.member $labels.sensor $labels.number | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: A discrete sensor reports a fault, such as an uncorrectable memory error, an internal processor
+      #   error, lost redundancy or an open chassis.
+      # Delay: 2m. Key: BmcSensorFault.for
       # States of discrete sensors, except those of power supplies and drives, which have their own alerts. Power
       # units and cables share states such as failure_detected with power supplies, processors and drives. For these
       # states, the rule excludes sensors that report presence. A reset is only a fault on a watchdog.
@@ -448,14 +483,16 @@ groups:
           runbook_url: /runbooks/BmcSensorFault.md
           dashboard_url: /d/rackwatch-server
           dashboard_panel: "53656" # States of discrete sensors
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *bmc-verdict
+          last_seen: *bmc-last_seen
+          last_seen_local: *bmc-last_seen_local
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcSensorFault', cluster=%q, member=%q, sensor=%q, number=%q}" $labels.cluster $labels.member $labels.sensor $labels.number | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcSensorFault', cluster=%q, member=%q, sensor=%q, number=%q}\" $labels.cluster $labels.member $labels.sensor $labels.number | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: A critical entry was added to an event log of a BMC within the last hour.
+      # Delay: 1m. Key: BmcLogCritical.for
       # A loss of power may be a part of a maintenance.
       # The last term is for entries of unknown age, and for exporters before 0.5.0. It avoids increase(), which in
       # VictoriaMetrics counts the first sample of a series, and thus old events. After a reset of the counter, all its
@@ -481,14 +518,16 @@ groups:
           runbook_url: /runbooks/BmcLogCritical.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "64913" # Event log entries
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *bmc-verdict
+          last_seen: *bmc-last_seen
+          last_seen_local: *bmc-last_seen_local
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcLogCritical', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcLogCritical', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: The BMC of a server has logged memory errors within the last hour.
+      # Delay: 2m. Key: BmcMemoryErrors.for
       # The second term is for entries of unknown age, and for exporters before 0.5.0.
       # Avoids increase(), like BmcLogCritical. All events of the counter are new if it was reset, or if it appeared
       # with the first error and therefore has fewer samples than the counters of other kinds. Aggregated over the
@@ -515,14 +554,17 @@ groups:
           runbook_url: /runbooks/BmcMemoryErrors.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "45680" # New entries by kind
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *bmc-verdict
+          last_seen: *bmc-last_seen
+          last_seen_local: *bmc-last_seen_local
           fault_period: >-
             {{ with printf "rackwatch_scrapes:bmc_period{alert='BmcMemoryErrors', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"bmc:rackwatch_alert:ended{alert='BmcMemoryErrors', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: The event log of a BMC has less than 1024 bytes free.
+      # Delay: 1h. Key: BmcEventLogNearlyFull.for
+      # Threshold: 1024. Key: BmcEventLogNearlyFull
       # 1 KiB is sufficient for 64 events of 16 bytes. Most boards record no new events when the log is full.
       # A ring replaces its oldest entries instead.
       - alert: BmcEventLogNearlyFull
@@ -538,6 +580,6 @@ groups:
           runbook_url: /runbooks/BmcEventLogNearlyFull.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "26147" # Free space in the event log
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + bmc:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *bmc-verdict
+          last_seen: *bmc-last_seen
+          last_seen_local: *bmc-last_seen_local

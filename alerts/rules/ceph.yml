@@ -1,7 +1,8 @@
-# Generated from src/checks and src/rules by `npm run rules`.
-#
-# Ceph. The metrics `rackwatch_ceph_*` disappear if the managers do not know the current state.
+# Generated from src/checks, src/rules and the runbooks by `npm run rules`.
+# The comment above each alert says when it fires. "Key" is the key under `limits:` in rackwatch.yaml. The thresholds that
+# rackwatch applies are not part of the rules: if you change one later, its comment keeps the old value.
 groups:
+  # Ceph. The metrics `rackwatch_ceph_*` disappear if the managers do not know the current state.
   - name: ceph-history
     interval: 4m
     rules:
@@ -39,7 +40,7 @@ groups:
           ) unless on (cluster, alertname, check, daemon, filesystem, flag, mon, osd, pool, thing) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (ceph:rackwatch_alert:held)
           or last_over_time(ceph:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, check, daemon, filesystem, flag, mon, osd, pool, thing) ceph:rackwatch_alert:closing == 1 and on (cluster, alertname, check, daemon, filesystem, flag, mon, osd, pool, thing, explained) ALERTS{alertstate="firing"}
-      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in alerts/README.md.
       - record: ceph:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) ceph:rackwatch_utc_offset_seconds:last and on (cluster) up
       # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
@@ -50,7 +51,7 @@ groups:
           or on (cluster, alert) rackwatch_scrapes:ceph_period and on (cluster, alert) (ceph:rackwatch_alert:held or ceph:rackwatch_alert:ended)
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
-      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in alerts/README.md.
       - record: ceph:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: ceph:rackwatch_scrapes:down
@@ -78,6 +79,8 @@ groups:
       - record: rackwatch_scrapes:ceph_pool_used_ratio
         expr: max without (instance, replica, job) (rackwatch_ceph_pool_used_ratio) or rackwatch_scrapes:ceph_pool_used_ratio and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_pool_used_ratio[5m]) and on (cluster) ceph:rackwatch_scrapes:down
 
+      # Fires when: The Ceph monitors have no quorum.
+      # Delay: 1m. Key: CephQuorumLost.for
       - alert: CephQuorumLost
         expr: ceph:rackwatch_alert:merged{alertname="CephQuorumLost"}
         for: 1m # monitors elect a new quorum within seconds
@@ -89,25 +92,32 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephQuorumLost', cluster=%q})" $labels.cluster | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             No majority of the monitors responds, or they do not agree. Clients hang as soon as they need a monitor, and with
-            them every instance on Ceph. Start the monitors that are down with systemctl start ceph-mon@HOST.
+            them every instance on Ceph. Start the monitors that are down.
           runbook_url: /runbooks/CephQuorumLost.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "89539" # Quorum
-          # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
-          verdict: &verdict >-
+          # The state of the alert's cluster and its causes, as on the overview. Notifications start with this text.
+          verdict: &ceph-verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
             {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ceph_period{alert='CephQuorumLost', cluster=%q}" $labels.cluster | query -}}
+          # The last minute in which the condition was true, in UTC.
+          last_seen: &ceph-last_seen '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          # The same in the time zone of rackwatch.
+          last_seen_local: &ceph-last_seen_local '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          # When the fault began and ended.
+          fault_period: &ceph-fault_period >-
+            {{ with printf "rackwatch_scrapes:ceph_period{alert=%q, cluster=%q}" $labels.alertname $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephQuorumLost', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          # Why the alert has ended, for its closing message.
+          end_reason: &ceph-end_reason '{{ with printf "ceph:rackwatch_alert:ended{alert=%q, cluster=%q}" $labels.alertname $labels.cluster | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: rackwatch gets no up-to-date data from the Ceph managers: no manager serves metrics, a manager keeps
+      #   serving old metrics, or the monitors have no quorum.
+      # Delay: 5m. Key: CephDataStale.for
       - alert: CephDataStale
         expr: ceph:rackwatch_alert:merged{alertname="CephDataStale"}
         for: 5m # a failover of the manager takes half a minute to a minute
@@ -124,14 +134,14 @@ groups:
           runbook_url: /runbooks/CephDataStale.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "62348" # Manager data
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ceph_period{alert='CephDataStale', cluster=%q}" $labels.cluster | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephDataStale', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
+          fault_period: *ceph-fault_period
+          end_reason: *ceph-end_reason
 
+      # Fires when: A Ceph monitor is out of the quorum.
+      # Delay: 5m. Key: CephMonitorDown.for
       - alert: CephMonitorDown
         expr: ceph:rackwatch_alert:merged{alertname="CephMonitorDown"}
         for: 5m # a monitor that restarts is back within seconds
@@ -143,18 +153,20 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephMonitorDown', cluster=%q, mon=%q})" $labels.cluster $labels.mon | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The monitor {{ $labels.mon }} has been out of the quorum or unreachable for five minutes. With three monitors, the
-            next failure ends the quorum. Check systemctl status ceph-mon@{{ $labels.mon }} and df -h /var/lib/ceph/mon there.
+            next failure ends the quorum. Check that the monitor runs, and that its disk has free space.
           runbook_url: /runbooks/CephMonitorDown.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "74731" # Monitors
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:ceph_period{alert='CephMonitorDown', cluster=%q, mon=%q}" $labels.cluster $labels.mon | query -}}
+            {{ with printf "rackwatch_scrapes:ceph_period{alert=%q, cluster=%q, mon=%q}" $labels.alertname $labels.cluster $labels.mon | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephMonitorDown', cluster=%q, mon=%q}\" $labels.cluster $labels.mon | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "ceph:rackwatch_alert:ended{alert=%q, cluster=%q, mon=%q}" $labels.alertname $labels.cluster $labels.mon | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A CephFS file system has no active metadata server (MDS).
+      # Delay: 3m. Key: CephFilesystemDown.for
       - alert: CephFilesystemDown
         expr: ceph:rackwatch_alert:merged{alertname="CephFilesystemDown"}
         for: 3m # a standby takes over after 15 seconds and replays its journal
@@ -166,18 +178,21 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephFilesystemDown', cluster=%q, filesystem=%q})" $labels.cluster $labels.filesystem | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             No MDS has a rank of {{ $labels.filesystem }}, and all its clients hang. ceph fs status shows the state of each
-            MDS. Start one on a member with systemctl start ceph-mds@HOST.
+            MDS. Start an MDS daemon on a member.
           runbook_url: /runbooks/CephFilesystemDown.md
           dashboard_url: /d/rackwatch-ceph
           dashboard_panel: "66429" # File systems
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:ceph_period{alert='CephFilesystemDown', cluster=%q, filesystem=%q}" $labels.cluster $labels.filesystem | query -}}
+            {{ with printf "rackwatch_scrapes:ceph_period{alert=%q, cluster=%q, filesystem=%q}" $labels.alertname $labels.cluster $labels.filesystem | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephFilesystemDown', cluster=%q, filesystem=%q}\" $labels.cluster $labels.filesystem | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "ceph:rackwatch_alert:ended{alert=%q, cluster=%q, filesystem=%q}" $labels.alertname $labels.cluster $labels.filesystem | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: Several Ceph managers claim to be active, the monitors name a different active manager than the one
+      #   that answers, or rackwatch cannot reach the monitors.
+      # Delay: 10m. Key: CephManagersConflict.for
       - alert: CephManagersConflict
         expr: ceph:rackwatch_alert:merged{alertname="CephManagersConflict"}
         for: 10m # a failover takes less time
@@ -193,14 +208,16 @@ groups:
           runbook_url: /runbooks/CephManagersConflict.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ceph_period{alert='CephManagersConflict', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
+          fault_period: &ceph-fault_period-2 >-
+            {{ with printf "rackwatch_scrapes:ceph_period{alert=%q, cluster=%q, thing=%q}" $labels.alertname $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephManagersConflict', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &ceph-end_reason-2 '{{ with printf "ceph:rackwatch_alert:ended{alert=%q, cluster=%q, thing=%q}" $labels.alertname $labels.cluster $labels.thing | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: Ceph reports a health check with the severity error.
+      # Delay: 5m. Key: CephHealthError.for
       - alert: CephHealthError
         expr: ceph:rackwatch_alert:merged{alertname="CephHealthError"}
         for: 5m # health checks appear and disappear while daemons start
@@ -216,14 +233,16 @@ groups:
           runbook_url: /runbooks/CephHealthError.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "66619" # Health checks
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ceph_period{alert='CephHealthError', cluster=%q, check=%q}" $labels.cluster $labels.check | query -}}
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
+          fault_period: &ceph-fault_period-3 >-
+            {{ with printf "rackwatch_scrapes:ceph_period{alert=%q, cluster=%q, check=%q}" $labels.alertname $labels.cluster $labels.check | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephHealthError', cluster=%q, check=%q}\" $labels.cluster $labels.check | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &ceph-end_reason-3 '{{ with printf "ceph:rackwatch_alert:ended{alert=%q, cluster=%q, check=%q}" $labels.alertname $labels.cluster $labels.check | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: Ceph reports a health check with the severity warning.
+      # Delay: 15m. Key: CephHealthWarning.for
       - alert: CephHealthWarning
         expr: ceph:rackwatch_alert:merged{alertname="CephHealthWarning"}
         for: 15m # many checks end by themselves, such as a late scrub, and a daemon restarts in less time
@@ -301,14 +320,15 @@ groups:
           runbook_url: /runbooks/CephHealthWarning.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "66619" # Health checks
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ceph_period{alert='CephHealthWarning', cluster=%q, check=%q}" $labels.cluster $labels.check | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephHealthWarning', cluster=%q, check=%q}\" $labels.cluster $labels.check | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
+          fault_period: *ceph-fault_period-3
+          end_reason: *ceph-end_reason-3
 
+      # Fires when: Ceph refuses writes, because a pool has reached its quota, an OSD is full, or a file system is
+      #   read-only.
+      # Delay: 1m. Key: CephWritesRefused.for
       - alert: CephWritesRefused
         expr: ceph:rackwatch_alert:merged{alertname="CephWritesRefused"}
         for: 1m # none of these faults ends by itself
@@ -330,14 +350,14 @@ groups:
           runbook_url: /runbooks/CephWritesRefused.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "66619" # Health checks
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ceph_period{alert='CephWritesRefused', cluster=%q, check=%q}" $labels.cluster $labels.check | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephWritesRefused', cluster=%q, check=%q}\" $labels.cluster $labels.check | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
+          fault_period: *ceph-fault_period-3
+          end_reason: *ceph-end_reason-3
 
+      # Fires when: Ceph is paused by `ceph osd pause`, or one of the flags `pauserd`, `pausewr` and `full` is set.
+      # Delay: 2m. Key: CephPaused.for
       - alert: CephPaused
         expr: ceph:rackwatch_alert:merged{alertname="CephPaused"}
         for: 2m # time to correct a mistake
@@ -353,14 +373,14 @@ groups:
           runbook_url: /runbooks/CephPaused.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "61038" # Flags
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ceph_period{alert='CephPaused', cluster=%q}" $labels.cluster | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephPaused', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
+          fault_period: *ceph-fault_period
+          end_reason: *ceph-end_reason
 
+      # Fires when: A Ceph flag such as `noout` is set, and no member is in maintenance.
+      # Delay: 1h. Key: CephFlagLeftSet.for
       - alert: CephFlagLeftSet
         expr: ceph:rackwatch_alert:merged{alertname="CephFlagLeftSet"}
         for: 1h # work on an OSD takes less time
@@ -376,14 +396,16 @@ groups:
           runbook_url: /runbooks/CephFlagLeftSet.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "61038" # Flags
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:ceph_period{alert='CephFlagLeftSet', cluster=%q, flag=%q}" $labels.cluster $labels.flag | query -}}
+            {{ with printf "rackwatch_scrapes:ceph_period{alert=%q, cluster=%q, flag=%q}" $labels.alertname $labels.cluster $labels.flag | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephFlagLeftSet', cluster=%q, flag=%q}\" $labels.cluster $labels.flag | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "ceph:rackwatch_alert:ended{alert=%q, cluster=%q, flag=%q}" $labels.alertname $labels.cluster $labels.flag | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: Scrubs are disabled in Ceph.
+      # Delay: 1d. Key: CephScrubDisabled.for
       - alert: CephScrubDisabled
         expr: rackwatch_scrapes:ceph_flag_set{flag=~"noscrub|nodeep_scrub"} == 1
         for: 1d # scrubs are paused for a night of backups, but not for longer
@@ -397,10 +419,12 @@ groups:
           runbook_url: /runbooks/CephScrubDisabled.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "61038" # Flags
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
 
+      # Fires when: An OSD is down, and its member is not in maintenance.
+      # Delay: 5m. Key: CephOsdDown.for
       - alert: CephOsdDown
         expr: ceph:rackwatch_alert:merged{alertname="CephOsdDown"}
         for: 5m # an OSD restarts within one or two minutes
@@ -412,19 +436,22 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephOsdDown', cluster=%q, osd=%q})" $labels.cluster $labels.osd | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             OSD {{ $labels.osd }}{{ with $labels.member }} on {{ . }}{{ end }} has been down for five minutes. After ten minutes,
-            Ceph copies its data to other OSDs. journalctl -u ceph-osd@{{ $labels.osd }} and dmesg on
+            Ceph copies its data to other OSDs. The log of the OSD and dmesg on
             {{ or $labels.member "its host" }} show whether the disk or only the process has failed.
           runbook_url: /runbooks/CephOsdDown.md
           dashboard_url: /d/rackwatch-ceph
           dashboard_panel: "43945" # OSDs
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ceph_period{alert='CephOsdDown', cluster=%q, osd=%q}" $labels.cluster $labels.osd | query -}}
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
+          fault_period: &ceph-fault_period-4 >-
+            {{ with printf "rackwatch_scrapes:ceph_period{alert=%q, cluster=%q, osd=%q}" $labels.alertname $labels.cluster $labels.osd | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephOsdDown', cluster=%q, osd=%q}\" $labels.cluster $labels.osd | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &ceph-end_reason-4 '{{ with printf "ceph:rackwatch_alert:ended{alert=%q, cluster=%q, osd=%q}" $labels.alertname $labels.cluster $labels.osd | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: An OSD has gone down or come back at least 4 times within half an hour.
+      # Delay: 1m. Key: CephOsdFlapping.for
+      # Threshold: 4, applied by rackwatch. Key: CephOsdFlapping
       - alert: CephOsdFlapping
         expr: ceph:rackwatch_alert:merged{alertname="CephOsdFlapping"}
         for: 1m # the count already delays the alert
@@ -436,20 +463,21 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephOsdFlapping', cluster=%q, osd=%q})" $labels.cluster $labels.osd | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} has gone down or returned {{ $value }}
-            times within half an hour. Possible causes are a hanging disk, a link with packet loss, or too little memory. See
-            journalctl -u ceph-osd@{{ $labels.osd }} and dmesg there. ceph osd out {{ $labels.osd }} removes it from the
-            cluster.
+            times within half an hour. Possible causes are a hanging disk, a link with packet loss, or too little memory. Read
+            the log of the OSD and dmesg there. ceph osd out {{ $labels.osd }} removes it from the cluster.
           runbook_url: /runbooks/CephOsdFlapping.md
           dashboard_url: /d/rackwatch-ceph
           dashboard_panel: "43945" # OSDs
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ceph_period{alert='CephOsdFlapping', cluster=%q, osd=%q}" $labels.cluster $labels.osd | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephOsdFlapping', cluster=%q, osd=%q}\" $labels.cluster $labels.osd | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
+          fault_period: *ceph-fault_period-4
+          end_reason: *ceph-end_reason-4
 
+      # Fires when: An OSD is more than 90 % full, or within five percentage points of Ceph's full ratio if that comes
+      #   first.
+      # Delay: 5m. Key: CephOsdFull.for
+      # Threshold: 0.9, applied by rackwatch. Key: CephOsdFull
       - alert: CephOsdFull
         expr: ceph:rackwatch_alert:merged{alertname="CephOsdFull"}
         for: 5m # short, because the remaining space can run out within minutes
@@ -466,14 +494,15 @@ groups:
           runbook_url: /runbooks/CephOsdFull.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "32467" # Usage by OSD
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ceph_period{alert='CephOsdFull', cluster=%q, osd=%q}" $labels.cluster $labels.osd | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephOsdFull', cluster=%q, osd=%q}\" $labels.cluster $labels.osd | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
+          fault_period: *ceph-fault_period-4
+          end_reason: *ceph-end_reason-4
 
+      # Fires when: An OSD is more than 80 % full, or above Ceph's nearfull ratio if that is lower.
+      # Delay: 15m. Key: CephOsdNearlyFull.for
+      # Threshold: 0.8, applied by rackwatch. Key: CephOsdNearlyFull
       - alert: CephOsdNearlyFull
         expr: ceph:rackwatch_alert:merged{alertname="CephOsdNearlyFull"}
         for: 15m # recovery temporarily fills OSDs
@@ -490,14 +519,14 @@ groups:
           runbook_url: /runbooks/CephOsdNearlyFull.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "32467" # Usage by OSD
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ceph_period{alert='CephOsdNearlyFull', cluster=%q, osd=%q}" $labels.cluster $labels.osd | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephOsdNearlyFull', cluster=%q, osd=%q}\" $labels.cluster $labels.osd | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
+          fault_period: *ceph-fault_period-4
+          end_reason: *ceph-end_reason-4
 
+      # Fires when: A Ceph daemon reports operations that take longer than 30 s.
+      # Delay: 5m. Key: CephSlowOps.for
       - alert: CephSlowOps
         expr: ceph:rackwatch_alert:merged{alertname="CephSlowOps"}
         for: 5m # peering after a reboot slows some operations down for a minute
@@ -517,14 +546,18 @@ groups:
           runbook_url: /runbooks/CephSlowOps.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "65009" # Daemons with slow operations
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:ceph_period{alert='CephSlowOps', cluster=%q, daemon=%q}" $labels.cluster $labels.daemon | query -}}
+            {{ with printf "rackwatch_scrapes:ceph_period{alert=%q, cluster=%q, daemon=%q}" $labels.alertname $labels.cluster $labels.daemon | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephSlowOps', cluster=%q, daemon=%q}\" $labels.cluster $labels.daemon | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "ceph:rackwatch_alert:ended{alert=%q, cluster=%q, daemon=%q}" $labels.alertname $labels.cluster $labels.daemon | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: An OSD takes more than 0.01 s for an operation, and more than 5 times the median of its device class.
+      # Delay: 5m. Key: CephOsdSlow.for
+      # Threshold: 0.01. Key: CephOsdSlow
+      # Threshold: 5. Key: CephOsdSlow.factor
       # A disk with five times the median latency of its class slows all its placement groups down. Any latency
       # below 10 ms is fine. Idle OSDs report 0 and are ignored. The latency of reads comes from the performance
       # counters. A class with two OSDs uses the faster one instead of the median. Aggregated over reads and writes.
@@ -545,10 +578,13 @@ groups:
           runbook_url: /runbooks/CephOsdSlow.md
           dashboard_url: /d/rackwatch-ceph
           dashboard_panel: "50295" # Commit latency by OSD
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
 
+      # Fires when: Ceph does not complete writes, and operations stay blocked for more than 120 s.
+      # Delay: 3m. Key: CephWritesStalled.for
+      # Threshold: 120, applied by rackwatch. Key: CephWritesStalled
       - alert: CephWritesStalled
         expr: ceph:rackwatch_alert:merged{alertname="CephWritesStalled"}
         for: 3m # peering after a reboot blocks some operations for a minute
@@ -565,14 +601,14 @@ groups:
           runbook_url: /runbooks/CephWritesStalled.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ceph_period{alert='CephWritesStalled', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephWritesStalled', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
+          fault_period: *ceph-fault_period-2
+          end_reason: *ceph-end_reason-2
 
+      # Fires when: An MDS has ended the session of a CephFS client and added it to the blocklist.
+      # Delay: 2m. Key: CephClientEvicted.for
       - alert: CephClientEvicted
         expr: ceph:rackwatch_alert:merged{alertname="CephClientEvicted"}
         for: 2m # a server that has failed is reported first
@@ -588,14 +624,14 @@ groups:
           runbook_url: /runbooks/CephClientEvicted.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ceph_period{alert='CephClientEvicted', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephClientEvicted', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
+          fault_period: *ceph-fault_period-2
+          end_reason: *ceph-end_reason-2
 
+      # Fires when: Some Ceph objects have no valid copy on any running OSD.
+      # Delay: 5m. Key: CephObjectsUnfound.for
       - alert: CephObjectsUnfound
         expr: ceph:rackwatch_alert:merged{alertname="CephObjectsUnfound"}
         for: 5m # Ceph searches for copies while an OSD starts
@@ -611,14 +647,14 @@ groups:
           runbook_url: /runbooks/CephObjectsUnfound.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "99343" # Objects
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ceph_period{alert='CephObjectsUnfound', cluster=%q}" $labels.cluster | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephObjectsUnfound', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
+          fault_period: *ceph-fault_period
+          end_reason: *ceph-end_reason
 
+      # Fires when: Placement groups of a Ceph pool are inactive, or all of their OSDs are gone (stale).
+      # Delay: 5m. Key: CephPgsInactive.for
       - alert: CephPgsInactive
         expr: ceph:rackwatch_alert:merged{alertname="CephPgsInactive"}
         for: 5m # placement groups peer for seconds when an OSD stops or starts; a new pool takes a minute
@@ -638,14 +674,16 @@ groups:
           runbook_url: /runbooks/CephPgsInactive.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "47241" # PGs by state
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ceph_period{alert='CephPgsInactive', cluster=%q, pool=%q}" $labels.cluster $labels.pool | query -}}
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
+          fault_period: &ceph-fault_period-5 >-
+            {{ with printf "rackwatch_scrapes:ceph_period{alert=%q, cluster=%q, pool=%q}" $labels.alertname $labels.cluster $labels.pool | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephPgsInactive', cluster=%q, pool=%q}\" $labels.cluster $labels.pool | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &ceph-end_reason-5 '{{ with printf "ceph:rackwatch_alert:ended{alert=%q, cluster=%q, pool=%q}" $labels.alertname $labels.cluster $labels.pool | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A Ceph scrub found copies of an object that differ.
+      # Delay: 15m. Key: CephPgsInconsistent.for
       - alert: CephPgsInconsistent
         expr: ceph:rackwatch_alert:merged{alertname="CephPgsInconsistent"}
         for: 15m # a repair may already be running
@@ -661,14 +699,15 @@ groups:
           runbook_url: /runbooks/CephPgsInconsistent.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "47241" # PGs by state
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ceph_period{alert='CephPgsInconsistent', cluster=%q, pool=%q}" $labels.cluster $labels.pool | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephPgsInconsistent', cluster=%q, pool=%q}\" $labels.cluster $labels.pool | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
+          fault_period: *ceph-fault_period-5
+          end_reason: *ceph-end_reason-5
 
+      # Fires when: A Ceph pool has used at least 90 % of its quota for bytes or objects.
+      # Delay: 5m. Key: CephPoolNearQuota.for
+      # Threshold: 0.9, applied by rackwatch. Key: CephPoolNearQuota
       - alert: CephPoolNearQuota
         expr: ceph:rackwatch_alert:merged{alertname="CephPoolNearQuota"}
         for: 5m # ignores a large file that is soon deleted
@@ -685,14 +724,18 @@ groups:
           runbook_url: /runbooks/CephPoolNearQuota.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "29635" # Pools
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ceph_period{alert='CephPoolNearQuota', cluster=%q, pool=%q}" $labels.cluster $labels.pool | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephPoolNearQuota', cluster=%q, pool=%q}\" $labels.cluster $labels.pool | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
+          fault_period: *ceph-fault_period-5
+          end_reason: *ceph-end_reason-5
 
+      # Fires when: A Ceph pool is more than 50 % full, and will be more than 85 % full within 14 days at the current
+      #   growth rate.
+      # Delay: 2d. Key: CephPoolFillingUp.for
+      # Threshold: 0.85. Key: CephPoolFillingUp
+      # Threshold: 14. Key: CephPoolFillingUp.days
+      # Threshold: 0.5. Key: CephPoolFillingUp.min_used
       # Two weeks are sufficient to order disks. The growth of the last day must also fill the pool, so the
       # condition ends a day after a restore, before `for` does. 26 hours always contain a nightly backup, even a
       # late one. Growth is measured from the minimum, because the deletion of old backups would otherwise restart
@@ -713,10 +756,13 @@ groups:
           runbook_url: /runbooks/CephPoolFillingUp.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "29635" # Pools
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
 
+      # Fires when: A Ceph monitor has left the quorum at least 3 times within half an hour.
+      # Delay: 1m. Key: CephMonitorFlapping.for
+      # Threshold: 3, applied by rackwatch. Key: CephMonitorFlapping
       - alert: CephMonitorFlapping
         expr: ceph:rackwatch_alert:merged{alertname="CephMonitorFlapping"}
         for: 1m # the count already delays the alert
@@ -728,17 +774,15 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='CephMonitorFlapping', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             Each time, the monitors elect a leader, and changes wait. The usual causes are a crash, a slow disk, a wrong clock
-            or packet loss. See journalctl -u ceph-mon@{{ reReplaceAll "(^| )default/" "$1" $labels.name }} on its server.
+            or packet loss. Read the log of the monitor {{ reReplaceAll "(^| )default/" "$1" $labels.name }} on its server.
           runbook_url: /runbooks/CephMonitorFlapping.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ceph:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ceph_period{alert='CephMonitorFlapping', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ceph:rackwatch_alert:ended{alert='CephMonitorFlapping', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ceph-verdict
+          last_seen: *ceph-last_seen
+          last_seen_local: *ceph-last_seen_local
+          fault_period: *ceph-fault_period-2
+          end_reason: *ceph-end_reason-2
   - name: storage
     rules:
       # The average of all operations of a class. With the average of the OSDs' averages, idle OSDs would

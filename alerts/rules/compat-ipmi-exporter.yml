@@ -1,11 +1,10 @@
-# Generated from src/checks and src/rules by `npm run rules`.
-#
-# Metrics with the names of prometheus-ipmi-exporter, for a migration. Only load this file while dashboards or
-# alerts use them. `name` is the name of the sensor and `id` its number; FreeIPMI uses the id of the SDR record,
-# which can change. Two values may surprise you. A sensor beyond a non-critical threshold has the state 1
-# (warning) here, whereas FreeIPMI reports 0 (nominal) by default. ipmi_chassis_*_fault_state is 1 if there is
-# no fault.
+# Generated from src/checks, src/rules and the runbooks by `npm run rules`.
 groups:
+  # Metrics with the names of prometheus-ipmi-exporter, for a migration. Only load this file while dashboards or
+  # alerts use them. `name` is the name of the sensor and `id` its number; FreeIPMI uses the id of the SDR record,
+  # which can change. Two values may surprise you. A sensor beyond a non-critical threshold has the state 1
+  # (warning) here, whereas FreeIPMI reports 0 (nominal) by default. ipmi_chassis_*_fault_state is 1 if there is
+  # no fault.
   - name: compat-ipmi-exporter
     rules:
       - record: ipmi_up

@@ -1,7 +1,8 @@
-# Generated from src/checks and src/rules by `npm run rules`.
-#
-# DNS: responses of each server at its own address, and at the anycast address that clients use.
+# Generated from src/checks, src/rules and the runbooks by `npm run rules`.
+# The comment above each alert says when it fires. "Key" is the key under `limits:` in rackwatch.yaml. The thresholds that
+# rackwatch applies are not part of the rules: if you change one later, its comment keeps the old value.
 groups:
+  # DNS: responses of each server at its own address, and at the anycast address that clients use.
   - name: dns
     rules:
       # What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, its series
@@ -32,7 +33,7 @@ groups:
           ) unless on (cluster, alertname, name, project, role, thing, zone) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (dns:rackwatch_alert:held)
           or last_over_time(dns:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, name, project, role, thing, zone) dns:rackwatch_alert:closing == 1 and on (cluster, alertname, name, project, role, thing, zone, explained) ALERTS{alertstate="firing"}
-      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in alerts/README.md.
       - record: dns:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) dns:rackwatch_utc_offset_seconds:last and on (cluster) up
       # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
@@ -42,6 +43,8 @@ groups:
           max without (instance, replica, job) ((rackwatch_alert_last_seen_timestamp_seconds{rule_file="dns"} + clamp_max(idelta(rackwatch_alert_last_seen_timestamp_seconds{rule_file="dns"}[5m]), 120) or rackwatch_alert_last_seen_timestamp_seconds{rule_file="dns"}) + on (cluster) group_left (utc_offset) dns:rackwatch_utc_offset_seconds:last)
           or on (cluster, alert) rackwatch_scrapes:dns_period and on (cluster, alert) (dns:rackwatch_alert:held or dns:rackwatch_alert:ended)
 
+      # Fires when: All authoritative servers or all resolvers are down, or no DNS server answers at an anycast address.
+      # Delay: 1m. Key: DnsServiceDown.for
       - alert: DnsServiceDown
         expr: dns:rackwatch_alert:merged{alertname="DnsServiceDown"}
         for: 1m # a route moves to the next server within seconds
@@ -58,21 +61,25 @@ groups:
           runbook_url: /runbooks/DnsServiceDown.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "60459" # Servers
-          # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
-          verdict: &verdict >-
+          # The state of the alert's cluster and its causes, as on the overview. Notifications start with this text.
+          verdict: &dns-verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
             {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + dns:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          # The last minute in which the condition was true, in UTC.
+          last_seen: &dns-last_seen '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          # The same in the time zone of rackwatch.
+          last_seen_local: &dns-last_seen_local '{{ range printf "time() + dns:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:dns_period{alert='DnsServiceDown', cluster=%q, role=%q, name=%q}" $labels.cluster $labels.role $labels.name | query -}}
+            {{ with printf "rackwatch_scrapes:dns_period{alert=%q, cluster=%q, role=%q, name=%q}" $labels.alertname $labels.cluster $labels.role $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"dns:rackwatch_alert:ended{alert='DnsServiceDown', cluster=%q, role=%q, name=%q}\" $labels.cluster $labels.role $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "dns:rackwatch_alert:ended{alert=%q, cluster=%q, role=%q, name=%q}" $labels.alertname $labels.cluster $labels.role $labels.name | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A DNS server does not answer at its own (unicast) address, although its instance runs.
+      # Delay: 2m. Key: DnsOriginDown.for
       - alert: DnsOriginDown
         expr: dns:rackwatch_alert:merged{alertname="DnsOriginDown"}
         for: 2m # longer than a restart, or the start of a container that was moved
@@ -89,14 +96,18 @@ groups:
           runbook_url: /runbooks/DnsOriginDown.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "60459" # Servers
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + dns:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:dns_period{alert='DnsOriginDown', cluster=%q, role=%q, project=%q, name=%q}" $labels.cluster $labels.role $labels.project $labels.name | query -}}
+          verdict: *dns-verdict
+          last_seen: *dns-last_seen
+          last_seen_local: *dns-last_seen_local
+          # When the fault began and ended.
+          fault_period: &dns-fault_period >-
+            {{ with printf "rackwatch_scrapes:dns_period{alert=%q, cluster=%q, role=%q, project=%q, name=%q}" $labels.alertname $labels.cluster $labels.role $labels.project $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"dns:rackwatch_alert:ended{alert='DnsOriginDown', cluster=%q, role=%q, project=%q, name=%q}\" $labels.cluster $labels.role $labels.project $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          # Why the alert has ended, for its closing message.
+          end_reason: &dns-end_reason '{{ with printf "dns:rackwatch_alert:ended{alert=%q, cluster=%q, role=%q, project=%q, name=%q}" $labels.alertname $labels.cluster $labels.role $labels.project $labels.name | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: The server that answers at an anycast address is not one of the monitored DNS servers.
+      # Delay: 15m. Key: DnsOriginMismatch.for
       - alert: DnsOriginMismatch
         expr: dns:rackwatch_alert:merged{alertname="DnsOriginMismatch"}
         for: 15m # a new server is unknown for a minute after its route appears, and the finding can last ten more
@@ -112,14 +123,16 @@ groups:
           runbook_url: /runbooks/DnsOriginMismatch.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "93072" # Servers behind the anycast address
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + dns:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *dns-verdict
+          last_seen: *dns-last_seen
+          last_seen_local: *dns-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:dns_period{alert='DnsOriginMismatch', cluster=%q, name=%q}" $labels.cluster $labels.name | query -}}
+            {{ with printf "rackwatch_scrapes:dns_period{alert=%q, cluster=%q, name=%q}" $labels.alertname $labels.cluster $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"dns:rackwatch_alert:ended{alert='DnsOriginMismatch', cluster=%q, name=%q}\" $labels.cluster $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "dns:rackwatch_alert:ended{alert=%q, cluster=%q, name=%q}" $labels.alertname $labels.cluster $labels.name | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A DNS server answers over UDP, but not over TCP.
+      # Delay: 10m. Key: DnsTcpFailing.for
       - alert: DnsTcpFailing
         expr: dns:rackwatch_alert:merged{alertname="DnsTcpFailing"}
         for: 10m # a restart, and a few lost packets
@@ -135,14 +148,16 @@ groups:
           runbook_url: /runbooks/DnsTcpFailing.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + dns:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:dns_period{alert='DnsTcpFailing', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+          verdict: *dns-verdict
+          last_seen: *dns-last_seen
+          last_seen_local: *dns-last_seen_local
+          fault_period: &dns-fault_period-2 >-
+            {{ with printf "rackwatch_scrapes:dns_period{alert=%q, cluster=%q, thing=%q}" $labels.alertname $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"dns:rackwatch_alert:ended{alert='DnsTcpFailing', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &dns-end_reason-2 '{{ with printf "dns:rackwatch_alert:ended{alert=%q, cluster=%q, thing=%q}" $labels.alertname $labels.cluster $labels.thing | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A DNS resolver only answers names from its cache, because it cannot reach other servers.
+      # Delay: 5m. Key: DnsRecursionFailing.for
       - alert: DnsRecursionFailing
         expr: dns:rackwatch_alert:merged{alertname="DnsRecursionFailing"}
         for: 5m # a route change or a restart of the uplink
@@ -158,14 +173,14 @@ groups:
           runbook_url: /runbooks/DnsRecursionFailing.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + dns:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:dns_period{alert='DnsRecursionFailing', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"dns:rackwatch_alert:ended{alert='DnsRecursionFailing', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *dns-verdict
+          last_seen: *dns-last_seen
+          last_seen_local: *dns-last_seen_local
+          fault_period: *dns-fault_period-2
+          end_reason: *dns-end_reason-2
 
+      # Fires when: The response of a DNS server for a zone or name is wrong.
+      # Delay: 5m. Key: DnsAnswerWrong.for
       - alert: DnsAnswerWrong
         expr: dns:rackwatch_alert:merged{alertname="DnsAnswerWrong"}
         for: 5m # ignores a resolver whose default route has just changed, and a zone that is loading
@@ -183,14 +198,14 @@ groups:
           runbook_url: /runbooks/DnsAnswerWrong.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "57435" # Zones and names
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + dns:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:dns_period{alert='DnsAnswerWrong', cluster=%q, role=%q, project=%q, name=%q}" $labels.cluster $labels.role $labels.project $labels.name | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"dns:rackwatch_alert:ended{alert='DnsAnswerWrong', cluster=%q, role=%q, project=%q, name=%q}\" $labels.cluster $labels.role $labels.project $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *dns-verdict
+          last_seen: *dns-last_seen
+          last_seen_local: *dns-last_seen_local
+          fault_period: *dns-fault_period
+          end_reason: *dns-end_reason
 
+      # Fires when: A DNS server has an older version of a zone than the other servers.
+      # Delay: 20m (5m in rackwatch, then 15m in the rule). Key: DnsSerialLag.for
       - alert: DnsSerialLag
         expr: dns:rackwatch_alert:merged{alertname="DnsSerialLag"}
         for: 15m # a server that missed the notification checks for changes after the refresh time of the zone
@@ -206,14 +221,16 @@ groups:
           runbook_url: /runbooks/DnsSerialLag.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "57435" # Zones and names
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + dns:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *dns-verdict
+          last_seen: *dns-last_seen
+          last_seen_local: *dns-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:dns_period{alert='DnsSerialLag', cluster=%q, project=%q, name=%q, zone=%q}" $labels.cluster $labels.project $labels.name $labels.zone | query -}}
+            {{ with printf "rackwatch_scrapes:dns_period{alert=%q, cluster=%q, project=%q, name=%q, zone=%q}" $labels.alertname $labels.cluster $labels.project $labels.name $labels.zone | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"dns:rackwatch_alert:ended{alert='DnsSerialLag', cluster=%q, project=%q, name=%q, zone=%q}\" $labels.cluster $labels.project $labels.name $labels.zone | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "dns:rackwatch_alert:ended{alert=%q, cluster=%q, project=%q, name=%q, zone=%q}" $labels.alertname $labels.cluster $labels.project $labels.name $labels.zone | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A DNS server answers a zone with a lower serial than before.
+      # Delay: 20m (5m in rackwatch, then 15m in the rule). Key: DnsSerialWentBack.for
       - alert: DnsSerialWentBack
         expr: dns:rackwatch_alert:merged{alertname="DnsSerialWentBack"}
         for: 15m # a server that starts with an old file fetches the newest version
@@ -229,14 +246,16 @@ groups:
           runbook_url: /runbooks/DnsSerialWentBack.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + dns:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:dns_period{alert='DnsSerialWentBack', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"dns:rackwatch_alert:ended{alert='DnsSerialWentBack', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *dns-verdict
+          last_seen: *dns-last_seen
+          last_seen_local: *dns-last_seen_local
+          fault_period: *dns-fault_period-2
+          end_reason: *dns-end_reason-2
 
+      # Fires when: The DNSSEC signatures of a zone are not yet valid, have expired, or have less than 2 days and less
+      #   than a quarter of their validity left.
+      # Delay: 30m. Key: DnsSignatureExpiring.for
+      # Threshold: 2, applied by rackwatch. Key: DnsSignatureExpiring
       - alert: DnsSignatureExpiring
         expr: dns:rackwatch_alert:merged{alertname="DnsSignatureExpiring"}
         for: 30m # time to sign the zone and to transfer it to all servers
@@ -252,14 +271,14 @@ groups:
           runbook_url: /runbooks/DnsSignatureExpiring.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + dns:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:dns_period{alert='DnsSignatureExpiring', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"dns:rackwatch_alert:ended{alert='DnsSignatureExpiring', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *dns-verdict
+          last_seen: *dns-last_seen
+          last_seen_local: *dns-last_seen_local
+          fault_period: *dns-fault_period-2
+          end_reason: *dns-end_reason-2
 
+      # Fires when: The DS records of a zone match none of its DNSSEC keys.
+      # Delay: 10m. Key: DnsDelegationBroken.for
       - alert: DnsDelegationBroken
         expr: dns:rackwatch_alert:merged{alertname="DnsDelegationBroken"}
         for: 10m # time for a server to fetch the new keys
@@ -275,10 +294,8 @@ groups:
           runbook_url: /runbooks/DnsDelegationBroken.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + dns:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:dns_period{alert='DnsDelegationBroken', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"dns:rackwatch_alert:ended{alert='DnsDelegationBroken', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *dns-verdict
+          last_seen: *dns-last_seen
+          last_seen_local: *dns-last_seen_local
+          fault_period: *dns-fault_period-2
+          end_reason: *dns-end_reason-2

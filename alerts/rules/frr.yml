@@ -1,7 +1,8 @@
-# Generated from src/checks and src/rules by `npm run rules`.
-#
-# Routing: BGP with providers and inside the cluster, VRRP, BFD. rackwatch.yml has the alerts about silent routers.
+# Generated from src/checks, src/rules and the runbooks by `npm run rules`.
+# The comment above each alert says when it fires. "Key" is the key under `limits:` in rackwatch.yaml. The thresholds that
+# rackwatch applies are not part of the rules: if you change one later, its comment keeps the old value.
 groups:
+  # Routing: BGP with providers and inside the cluster, VRRP, BFD. rackwatch.yml has the alerts about silent routers.
   - name: frr
     rules:
       # What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, its series
@@ -32,7 +33,7 @@ groups:
           ) unless on (cluster, alertname, address, daemon, interface, peer, router, thing, vrf, vrid) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (frr:rackwatch_alert:held)
           or last_over_time(frr:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, address, daemon, interface, peer, router, thing, vrf, vrid) frr:rackwatch_alert:closing == 1 and on (cluster, alertname, address, daemon, interface, peer, router, thing, vrf, vrid, explained) ALERTS{alertstate="firing"}
-      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in alerts/README.md.
       - record: frr:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) frr:rackwatch_utc_offset_seconds:last and on (cluster) up
       # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
@@ -43,7 +44,7 @@ groups:
           or on (cluster, alert) rackwatch_scrapes:frr_period and on (cluster, alert) (frr:rackwatch_alert:held or frr:rackwatch_alert:ended)
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
-      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in alerts/README.md.
       - record: frr:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: frr:rackwatch_scrapes:down
@@ -55,6 +56,10 @@ groups:
       - record: rackwatch_scrapes:frr_bgp_peer_admin_down
         expr: max without (instance, replica, job) (frr_bgp_peer_admin_down) or rackwatch_scrapes:frr_bgp_peer_admin_down and on (cluster) frr:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:frr_bgp_peer_admin_down[5m]) and on (cluster) frr:rackwatch_scrapes:down
 
+      # Fires when: An FRR daemon has exited or hangs and watchfrr has not restarted it, or a daemon was restarted at
+      #   least 3 times within half an hour.
+      # Delay: 2m. Key: FrrDaemonDown.for
+      # Threshold: 3, applied by rackwatch. Key: FrrDaemonDown
       - alert: FrrDaemonDown
         expr: frr:rackwatch_alert:merged{alertname="FrrDaemonDown"}
         for: 2m # watchfrr restarts a stopped daemon within a minute
@@ -71,21 +76,26 @@ groups:
           runbook_url: /runbooks/FrrDaemonDown.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "29945" # Daemons and RPKI caches
-          # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
-          verdict: &verdict >-
+          # The state of the alert's cluster and its causes, as on the overview. Notifications start with this text.
+          verdict: &frr-verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
             {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          # The last minute in which the condition was true, in UTC.
+          last_seen: &frr-last_seen '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          # The same in the time zone of rackwatch.
+          last_seen_local: &frr-last_seen_local '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:frr_period{alert='FrrDaemonDown', cluster=%q, router=%q, daemon=%q}" $labels.cluster $labels.router $labels.daemon | query -}}
+            {{ with printf "rackwatch_scrapes:frr_period{alert=%q, cluster=%q, router=%q, daemon=%q}" $labels.alertname $labels.cluster $labels.router $labels.daemon | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='FrrDaemonDown', cluster=%q, router=%q, daemon=%q}\" $labels.cluster $labels.router $labels.daemon | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "frr:rackwatch_alert:ended{alert=%q, cluster=%q, router=%q, daemon=%q}" $labels.alertname $labels.cluster $labels.router $labels.daemon | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: bgpd on a router has restarted at least 3 times within half an hour.
+      # Delay: 1m. Key: BgpdCrashing.for
+      # Threshold: 3. Key: BgpdCrashing
       # Aggregated over peers. watchfrr restarts bgpd within seconds, so scrapes may not detect that it was down.
       # FRR before 10 does not report the start time of bgpd, so the rule counts a restart when the message counters
       # of most peers are reset. One peer is not enough, because the counters of a peer in a listen range are also
@@ -104,10 +114,12 @@ groups:
           runbook_url: /runbooks/BgpdCrashing.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "56961" # Flaps and restarts
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *frr-verdict
+          last_seen: *frr-last_seen
+          last_seen_local: *frr-last_seen_local
 
+      # Fires when: A router has no connection to any RPKI cache.
+      # Delay: 10m. Key: RpkiCachesGone.for
       # Aggregated over caches, because one connected cache is sufficient.
       - alert: RpkiCachesGone
         expr: max by (cluster, router, vrf) (rackwatch_scrapes:frr_rpki_cache_state) == 0
@@ -122,10 +134,12 @@ groups:
           runbook_url: /runbooks/RpkiCachesGone.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "29945" # Daemons and RPKI caches
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *frr-verdict
+          last_seen: *frr-last_seen
+          last_seen_local: *frr-last_seen_local
 
+      # Fires when: For one address family, all BGP sessions with providers are down.
+      # Delay: 1m. Key: BgpTransitLost.for
       - alert: BgpTransitLost
         expr: frr:rackwatch_alert:merged{alertname="BgpTransitLost"}
         for: 1m # longer than a reset of a session
@@ -142,14 +156,19 @@ groups:
           runbook_url: /runbooks/BgpTransitLost.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "71525" # Sessions
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:frr_period{alert='BgpTransitLost', cluster=%q}" $labels.cluster | query -}}
+          verdict: *frr-verdict
+          last_seen: *frr-last_seen
+          last_seen_local: *frr-last_seen_local
+          # When the fault began and ended.
+          fault_period: &frr-fault_period >-
+            {{ with printf "rackwatch_scrapes:frr_period{alert=%q, cluster=%q}" $labels.alertname $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpTransitLost', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          # Why the alert has ended, for its closing message.
+          end_reason: &frr-end_reason '{{ with printf "frr:rackwatch_alert:ended{alert=%q, cluster=%q}" $labels.alertname $labels.cluster | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: For one address family, no router reports a configured BGP session with a provider any more, whether
+      #   up or down.
+      # Delay: 2m. Key: BgpTransitGone.for
       - alert: BgpTransitGone
         expr: frr:rackwatch_alert:merged{alertname="BgpTransitGone"}
         for: 2m # a restarted bgpd lists its sessions immediately
@@ -166,14 +185,14 @@ groups:
           runbook_url: /runbooks/BgpTransitGone.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "71525" # Sessions
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:frr_period{alert='BgpTransitGone', cluster=%q}" $labels.cluster | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpTransitGone', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *frr-verdict
+          last_seen: *frr-last_seen
+          last_seen_local: *frr-last_seen_local
+          fault_period: *frr-fault_period
+          end_reason: *frr-end_reason
 
+      # Fires when: One of the provider's routers has no BGP session with any of your routers.
+      # Delay: 3m. Key: BgpTransitPeerDown.for
       - alert: BgpTransitPeerDown
         expr: frr:rackwatch_alert:merged{alertname="BgpTransitPeerDown"}
         for: 3m # ignores a reset, and a restart of the only router with a session
@@ -190,14 +209,17 @@ groups:
           runbook_url: /runbooks/BgpTransitPeerDown.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "71525" # Sessions
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *frr-verdict
+          last_seen: *frr-last_seen
+          last_seen_local: *frr-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:frr_period{alert='BgpTransitPeerDown', cluster=%q, vrf=%q, peer=%q}" $labels.cluster $labels.vrf $labels.peer | query -}}
+            {{ with printf "rackwatch_scrapes:frr_period{alert=%q, cluster=%q, vrf=%q, peer=%q}" $labels.alertname $labels.cluster $labels.vrf $labels.peer | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpTransitPeerDown', cluster=%q, vrf=%q, peer=%q}\" $labels.cluster $labels.vrf $labels.peer | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "frr:rackwatch_alert:ended{alert=%q, cluster=%q, vrf=%q, peer=%q}" $labels.alertname $labels.cluster $labels.vrf $labels.peer | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: One of your routers has lost its BGP session with a router of the provider, while other routers of
+      #   yours still have one.
+      # Delay: 3m. Key: BgpTransitSessionDown.for
       - alert: BgpTransitSessionDown
         expr: frr:rackwatch_alert:merged{alertname="BgpTransitSessionDown"}
         for: 3m # a router opens its sessions within a minute after its start
@@ -214,14 +236,17 @@ groups:
           runbook_url: /runbooks/BgpTransitSessionDown.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "71525" # Sessions
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:frr_period{alert='BgpTransitSessionDown', cluster=%q, router=%q, vrf=%q, peer=%q}" $labels.cluster $labels.router $labels.vrf $labels.peer | query -}}
+          verdict: *frr-verdict
+          last_seen: *frr-last_seen
+          last_seen_local: *frr-last_seen_local
+          fault_period: &frr-fault_period-2 >-
+            {{ with printf "rackwatch_scrapes:frr_period{alert=%q, cluster=%q, router=%q, vrf=%q, peer=%q}" $labels.alertname $labels.cluster $labels.router $labels.vrf $labels.peer | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpTransitSessionDown', cluster=%q, router=%q, vrf=%q, peer=%q}\" $labels.cluster $labels.router $labels.vrf $labels.peer | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &frr-end_reason-2 '{{ with printf "frr:rackwatch_alert:ended{alert=%q, cluster=%q, router=%q, vrf=%q, peer=%q}" $labels.alertname $labels.cluster $labels.router $labels.vrf $labels.peer | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A BGP session with a host or another router of the cluster is down, although the members at both ends
+      #   are online.
+      # Delay: 10m. Key: BgpSessionDown.for
       - alert: BgpSessionDown
         expr: frr:rackwatch_alert:merged{alertname="BgpSessionDown"}
         for: 10m # ignores a host that reboots without an evacuation
@@ -238,14 +263,15 @@ groups:
           runbook_url: /runbooks/BgpSessionDown.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "71525" # Sessions
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:frr_period{alert='BgpSessionDown', cluster=%q, router=%q, vrf=%q, peer=%q}" $labels.cluster $labels.router $labels.vrf $labels.peer | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpSessionDown', cluster=%q, router=%q, vrf=%q, peer=%q}\" $labels.cluster $labels.router $labels.vrf $labels.peer | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *frr-verdict
+          last_seen: *frr-last_seen
+          last_seen_local: *frr-last_seen_local
+          fault_period: *frr-fault_period-2
+          end_reason: *frr-end_reason-2
 
+      # Fires when: A BGP session was lost at least 3 times within half an hour.
+      # Delay: 1m. Key: BgpSessionFlapping.for
+      # Threshold: 3, applied by rackwatch. Key: BgpSessionFlapping
       - alert: BgpSessionFlapping
         expr: frr:rackwatch_alert:merged{alertname="BgpSessionFlapping"}
         for: 1m # the count already delays the alert
@@ -262,14 +288,14 @@ groups:
           runbook_url: /runbooks/BgpSessionFlapping.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "77393" # Sessions lost
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:frr_period{alert='BgpSessionFlapping', cluster=%q, router=%q, vrf=%q, peer=%q}" $labels.cluster $labels.router $labels.vrf $labels.peer | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpSessionFlapping', cluster=%q, router=%q, vrf=%q, peer=%q}\" $labels.cluster $labels.router $labels.vrf $labels.peer | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *frr-verdict
+          last_seen: *frr-last_seen
+          last_seen_local: *frr-last_seen_local
+          fault_period: *frr-fault_period-2
+          end_reason: *frr-end_reason-2
 
+      # Fires when: A BGP session with an external peer has no routing policy, so it exchanges no routes.
+      # Delay: 10m. Key: BgpPolicyMissing.for
       - alert: BgpPolicyMissing
         expr: frr:rackwatch_alert:merged{alertname="BgpPolicyMissing"}
         for: 10m # an operator may still be configuring the session
@@ -285,14 +311,16 @@ groups:
           runbook_url: /runbooks/BgpPolicyMissing.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:frr_period{alert='BgpPolicyMissing', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+          verdict: *frr-verdict
+          last_seen: *frr-last_seen
+          last_seen_local: *frr-last_seen_local
+          fault_period: &frr-fault_period-3 >-
+            {{ with printf "rackwatch_scrapes:frr_period{alert=%q, cluster=%q, thing=%q}" $labels.alertname $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpPolicyMissing', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &frr-end_reason-3 '{{ with printf "frr:rackwatch_alert:ended{alert=%q, cluster=%q, thing=%q}" $labels.alertname $labels.cluster $labels.thing | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A router closed a BGP session because the peer sent more prefixes than the limit allows.
+      # Delay: 2m. Key: BgpPrefixLimitHit.for
       - alert: BgpPrefixLimitHit
         expr: frr:rackwatch_alert:merged{alertname="BgpPrefixLimitHit"}
         for: 2m # the session stays down unless a restart timer is configured
@@ -309,14 +337,14 @@ groups:
           runbook_url: /runbooks/BgpPrefixLimitHit.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "71525" # Sessions
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:frr_period{alert='BgpPrefixLimitHit', cluster=%q, router=%q, vrf=%q, peer=%q}" $labels.cluster $labels.router $labels.vrf $labels.peer | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpPrefixLimitHit', cluster=%q, router=%q, vrf=%q, peer=%q}\" $labels.cluster $labels.router $labels.vrf $labels.peer | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *frr-verdict
+          last_seen: *frr-last_seen
+          last_seen_local: *frr-last_seen_local
+          fault_period: *frr-fault_period-2
+          end_reason: *frr-end_reason-2
 
+      # Fires when: A BGP session is still disabled in the configuration of a router.
+      # Delay: 1d. Key: BgpShutDownForgotten.for
       - alert: BgpShutDownForgotten
         expr: rackwatch_scrapes:frr_bgp_peer_admin_down == 1
         for: 1d # maintenance of a provider takes less time
@@ -330,10 +358,13 @@ groups:
           runbook_url: /runbooks/BgpShutDownForgotten.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "10667" # Sessions shut down
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *frr-verdict
+          last_seen: *frr-last_seen
+          last_seen_local: *frr-last_seen_local
 
+      # Fires when: Sessions with providers are up, but the routes, the default route, or a prefix of the cluster are
+      #   gone from all of them.
+      # Delay: 3m. Key: BgpTransitWithoutRoutes.for
       - alert: BgpTransitWithoutRoutes
         expr: frr:rackwatch_alert:merged{alertname="BgpTransitWithoutRoutes"}
         for: 3m # a new session gets its routes within a minute
@@ -349,14 +380,15 @@ groups:
           runbook_url: /runbooks/BgpTransitWithoutRoutes.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:frr_period{alert='BgpTransitWithoutRoutes', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpTransitWithoutRoutes', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *frr-verdict
+          last_seen: *frr-last_seen
+          last_seen_local: *frr-last_seen_local
+          fault_period: *frr-fault_period-3
+          end_reason: *frr-end_reason-3
 
+      # Fires when: A session with a provider is up, but no longer carries routes in one direction, or has lost some of
+      #   the cluster's prefixes.
+      # Delay: 10m. Key: BgpRoutesGone.for
       - alert: BgpRoutesGone
         expr: frr:rackwatch_alert:merged{alertname="BgpRoutesGone"}
         for: 10m # an operator may be draining the router
@@ -372,14 +404,15 @@ groups:
           runbook_url: /runbooks/BgpRoutesGone.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:frr_period{alert='BgpRoutesGone', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpRoutesGone', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *frr-verdict
+          last_seen: *frr-last_seen
+          last_seen_local: *frr-last_seen_local
+          fault_period: *frr-fault_period-3
+          end_reason: *frr-end_reason-3
 
+      # Fires when: A router receives routes, but does not use them: their next hop is unreachable, or dampening
+      #   suppresses them.
+      # Delay: 3m. Key: BgpRoutesUnusable.for
       - alert: BgpRoutesUnusable
         expr: frr:rackwatch_alert:merged{alertname="BgpRoutesUnusable"}
         for: 3m # a router that starts resolves its next hops within a minute
@@ -395,14 +428,15 @@ groups:
           runbook_url: /runbooks/BgpRoutesUnusable.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:frr_period{alert='BgpRoutesUnusable', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpRoutesUnusable', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *frr-verdict
+          last_seen: *frr-last_seen
+          last_seen_local: *frr-last_seen_local
+          fault_period: *frr-fault_period-3
+          end_reason: *frr-end_reason-3
 
+      # Fires when: A router receives routes by BGP but its kernel has none of them, or it receives the default route and
+      #   cannot use it.
+      # Delay: 3m. Key: BgpRoutesNotInstalled.for
       - alert: BgpRoutesNotInstalled
         expr: frr:rackwatch_alert:merged{alertname="BgpRoutesNotInstalled"}
         for: 3m # the kernel's table is read once a minute
@@ -418,14 +452,15 @@ groups:
           runbook_url: /runbooks/BgpRoutesNotInstalled.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:frr_period{alert='BgpRoutesNotInstalled', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BgpRoutesNotInstalled', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *frr-verdict
+          last_seen: *frr-last_seen
+          last_seen_local: *frr-last_seen_local
+          fault_period: *frr-fault_period-3
+          end_reason: *frr-end_reason-3
 
+      # Fires when: A router exchanges routes of an address family, or has a virtual address in it, but its kernel does
+      #   not forward that family.
+      # Delay: 2m. Key: RouterNotForwarding.for
       - alert: RouterNotForwarding
         expr: frr:rackwatch_alert:merged{alertname="RouterNotForwarding"}
         for: 2m # a router that starts may enable forwarding after its sessions
@@ -441,14 +476,14 @@ groups:
           runbook_url: /runbooks/RouterNotForwarding.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:frr_period{alert='RouterNotForwarding', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='RouterNotForwarding', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *frr-verdict
+          last_seen: *frr-last_seen
+          last_seen_local: *frr-last_seen_local
+          fault_period: *frr-fault_period-3
+          end_reason: *frr-end_reason-3
 
+      # Fires when: A BFD session is down, although the members at both ends are online.
+      # Delay: 5m. Key: BfdSessionDown.for
       - alert: BfdSessionDown
         expr: frr:rackwatch_alert:merged{alertname="BfdSessionDown"}
         for: 5m # longer than the restart of a router
@@ -464,14 +499,17 @@ groups:
           runbook_url: /runbooks/BfdSessionDown.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "62390" # BFD
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:frr_period{alert='BfdSessionDown', cluster=%q, router=%q, vrf=%q, peer=%q, interface=%q}" $labels.cluster $labels.router $labels.vrf $labels.peer $labels.interface | query -}}
+          verdict: *frr-verdict
+          last_seen: *frr-last_seen
+          last_seen_local: *frr-last_seen_local
+          fault_period: &frr-fault_period-4 >-
+            {{ with printf "rackwatch_scrapes:frr_period{alert=%q, cluster=%q, router=%q, vrf=%q, peer=%q, interface=%q}" $labels.alertname $labels.cluster $labels.router $labels.vrf $labels.peer $labels.interface | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BfdSessionDown', cluster=%q, router=%q, vrf=%q, peer=%q, interface=%q}\" $labels.cluster $labels.router $labels.vrf $labels.peer $labels.interface | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &frr-end_reason-4 '{{ with printf "frr:rackwatch_alert:ended{alert=%q, cluster=%q, router=%q, vrf=%q, peer=%q, interface=%q}" $labels.alertname $labels.cluster $labels.router $labels.vrf $labels.peer $labels.interface | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A BFD session was lost at least 3 times within half an hour.
+      # Delay: 1m. Key: BfdSessionFlapping.for
+      # Threshold: 3, applied by rackwatch. Key: BfdSessionFlapping
       - alert: BfdSessionFlapping
         expr: frr:rackwatch_alert:merged{alertname="BfdSessionFlapping"}
         for: 1m # the count already delays the alert
@@ -488,14 +526,14 @@ groups:
           runbook_url: /runbooks/BfdSessionFlapping.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "56961" # Flaps and restarts
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:frr_period{alert='BfdSessionFlapping', cluster=%q, router=%q, vrf=%q, peer=%q, interface=%q}" $labels.cluster $labels.router $labels.vrf $labels.peer $labels.interface | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='BfdSessionFlapping', cluster=%q, router=%q, vrf=%q, peer=%q, interface=%q}\" $labels.cluster $labels.router $labels.vrf $labels.peer $labels.interface | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *frr-verdict
+          last_seen: *frr-last_seen
+          last_seen_local: *frr-last_seen_local
+          fault_period: *frr-fault_period-4
+          end_reason: *frr-end_reason-4
 
+      # Fires when: A virtual router has no VRRP master, or more than one.
+      # Delay: 1m. Key: VrrpMasterCount.for
       - alert: VrrpMasterCount
         expr: frr:rackwatch_alert:merged{alertname="VrrpMasterCount"}
         for: 1m # an election takes three to four advertisement intervals, which are seconds
@@ -512,14 +550,17 @@ groups:
           runbook_url: /runbooks/VrrpMasterCount.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "76644" # VRRP masters
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *frr-verdict
+          last_seen: *frr-last_seen
+          last_seen_local: *frr-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:frr_period{alert='VrrpMasterCount', cluster=%q, vrid=%q, address=%q}" $labels.cluster $labels.vrid $labels.address | query -}}
+            {{ with printf "rackwatch_scrapes:frr_period{alert=%q, cluster=%q, vrid=%q, address=%q}" $labels.alertname $labels.cluster $labels.vrid $labels.address | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='VrrpMasterCount', cluster=%q, vrid=%q, address=%q}\" $labels.cluster $labels.vrid $labels.address | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "frr:rackwatch_alert:ended{alert=%q, cluster=%q, vrid=%q, address=%q}" $labels.alertname $labels.cluster $labels.vrid $labels.address | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A VRRP virtual router has changed its state more than 6 times within half an hour.
+      # Delay: 1m. Key: VrrpFlapping.for
+      # Threshold: 6, applied by rackwatch. Key: VrrpFlapping
       - alert: VrrpFlapping
         expr: frr:rackwatch_alert:merged{alertname="VrrpFlapping"}
         for: 1m # the count already delays the alert
@@ -535,10 +576,10 @@ groups:
           runbook_url: /runbooks/VrrpFlapping.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "56961" # Flaps and restarts
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + frr:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *frr-verdict
+          last_seen: *frr-last_seen
+          last_seen_local: *frr-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:frr_period{alert='VrrpFlapping', cluster=%q, router=%q, vrid=%q}" $labels.cluster $labels.router $labels.vrid | query -}}
+            {{ with printf "rackwatch_scrapes:frr_period{alert=%q, cluster=%q, router=%q, vrid=%q}" $labels.alertname $labels.cluster $labels.router $labels.vrid | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"frr:rackwatch_alert:ended{alert='VrrpFlapping', cluster=%q, router=%q, vrid=%q}\" $labels.cluster $labels.router $labels.vrid | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "frr:rackwatch_alert:ended{alert=%q, cluster=%q, router=%q, vrid=%q}" $labels.alertname $labels.cluster $labels.router $labels.vrid | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'

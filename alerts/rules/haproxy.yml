@@ -1,7 +1,8 @@
-# Generated from src/checks and src/rules by `npm run rules`.
-#
-# HAProxy. The alerts with PromQL also work with HAProxy's built-in exporter.
+# Generated from src/checks, src/rules and the runbooks by `npm run rules`.
+# The comment above each alert says when it fires. "Key" is the key under `limits:` in rackwatch.yaml. The thresholds that
+# rackwatch applies are not part of the rules: if you change one later, its comment keeps the old value.
 groups:
+  # HAProxy. The alerts with PromQL also work with HAProxy's built-in exporter.
   - name: haproxy
     rules:
       # What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, its series
@@ -32,7 +33,7 @@ groups:
           ) unless on (cluster, alertname, name, project, proxy, thing) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (haproxy:rackwatch_alert:held)
           or last_over_time(haproxy:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, name, project, proxy, thing) haproxy:rackwatch_alert:closing == 1 and on (cluster, alertname, name, project, proxy, thing, explained) ALERTS{alertstate="firing"}
-      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in alerts/README.md.
       - record: haproxy:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) haproxy:rackwatch_utc_offset_seconds:last and on (cluster) up
       # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
@@ -43,7 +44,7 @@ groups:
           or on (cluster, alert) rackwatch_scrapes:haproxy_period and on (cluster, alert) (haproxy:rackwatch_alert:held or haproxy:rackwatch_alert:ended)
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
-      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in alerts/README.md.
       - record: haproxy:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: haproxy:rackwatch_scrapes:down
@@ -73,6 +74,8 @@ groups:
           (rackwatch_alert_explained_info{rule_file="haproxy"}
           or haproxy:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
+      # Fires when: HAProxy does not answer at its socket, although its instance runs.
+      # Delay: 2m. Key: HaproxyDown.for
       - alert: HaproxyDown
         expr: haproxy:rackwatch_alert:merged{alertname="HaproxyDown"}
         for: 2m # longer than a restart, or the start of a container that was moved
@@ -89,21 +92,27 @@ groups:
           runbook_url: /runbooks/HaproxyDown.md
           dashboard_url: /d/rackwatch-haproxy
           dashboard_panel: "87020" # Load balancers
-          # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
-          verdict: &verdict >-
+          # The state of the alert's cluster and its causes, as on the overview. Notifications start with this text.
+          verdict: &haproxy-verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
             {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxyDown', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
+          # The last minute in which the condition was true, in UTC.
+          last_seen: &haproxy-last_seen '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          # The same in the time zone of rackwatch.
+          last_seen_local: &haproxy-last_seen_local '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          # When the fault began and ended.
+          fault_period: &haproxy-fault_period >-
+            {{ with printf "rackwatch_scrapes:haproxy_period{alert=%q, cluster=%q, project=%q, name=%q}" $labels.alertname $labels.cluster $labels.project $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"haproxy:rackwatch_alert:ended{alert='HaproxyDown', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          # Why the alert has ended, for its closing message.
+          end_reason: &haproxy-end_reason '{{ with printf "haproxy:rackwatch_alert:ended{alert=%q, cluster=%q, project=%q, name=%q}" $labels.alertname $labels.cluster $labels.project $labels.name | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: An HAProxy frontend is stopped or paused.
+      # Delay: 10m. Key: HaproxyFrontendStopped.for
       - alert: HaproxyFrontendStopped
         expr: haproxy:rackwatch_alert:merged{alertname="HaproxyFrontendStopped"}
         for: 10m # an operator may stop a frontend briefly to move its clients
@@ -119,14 +128,17 @@ groups:
           runbook_url: /runbooks/HaproxyFrontendStopped.md
           dashboard_url: /d/rackwatch-haproxy
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxyFrontendStopped', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+          verdict: *haproxy-verdict
+          last_seen: *haproxy-last_seen
+          last_seen_local: *haproxy-last_seen_local
+          fault_period: &haproxy-fault_period-2 >-
+            {{ with printf "rackwatch_scrapes:haproxy_period{alert=%q, cluster=%q, thing=%q}" $labels.alertname $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"haproxy:rackwatch_alert:ended{alert='HaproxyFrontendStopped', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &haproxy-end_reason-2 '{{ with printf "haproxy:rackwatch_alert:ended{alert=%q, cluster=%q, thing=%q}" $labels.alertname $labels.cluster $labels.thing | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A frontend or HAProxy itself uses more than 90 % of its session limit.
+      # Delay: 5m. Key: HaproxySessionsNearLimit.for
+      # Threshold: 0.9, applied by rackwatch. Key: HaproxySessionsNearLimit
       - alert: HaproxySessionsNearLimit
         expr: >-
           ((rackwatch_scrapes:foreign_haproxy_frontend_current_sessions / (rackwatch_scrapes:foreign_haproxy_frontend_limit_sessions > 0) > 0.9
@@ -151,14 +163,16 @@ groups:
           runbook_url: /runbooks/HaproxySessionsNearLimit.md
           dashboard_url: /d/rackwatch-haproxy
           dashboard_panel: "71525" # Sessions
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *haproxy-verdict
+          last_seen: *haproxy-last_seen
+          last_seen_local: *haproxy-last_seen_local
           fault_period: >-
             {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxySessionsNearLimit', cluster=%q, project=%q, name=%q, proxy=%q}" $labels.cluster $labels.project $labels.name $labels.proxy | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"haproxy:rackwatch_alert:ended{alert='HaproxySessionsNearLimit', cluster=%q, project=%q, name=%q, proxy=%q}\" $labels.cluster $labels.project $labels.name $labels.proxy | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: HAProxy rejected its new configuration and continues with the old one.
+      # Delay: 2m. Key: HaproxyReloadFailed.for
       - alert: HaproxyReloadFailed
         expr: haproxy:rackwatch_alert:merged{alertname="HaproxyReloadFailed"}
         for: 2m # ignores a mistake that is corrected immediately
@@ -174,14 +188,15 @@ groups:
           runbook_url: /runbooks/HaproxyReloadFailed.md
           dashboard_url: /d/rackwatch-haproxy
           dashboard_panel: "46391" # Failed reloads
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxyReloadFailed', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"haproxy:rackwatch_alert:ended{alert='HaproxyReloadFailed', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *haproxy-verdict
+          last_seen: *haproxy-last_seen
+          last_seen_local: *haproxy-last_seen_local
+          fault_period: *haproxy-fault_period
+          end_reason: *haproxy-end_reason
 
+      # Fires when: More than 5 old HAProxy workers still run after reloads.
+      # Delay: 60m. Key: HaproxyOldWorkers.for
+      # Threshold: 5, applied by rackwatch. Key: HaproxyOldWorkers
       - alert: HaproxyOldWorkers
         expr: haproxy:rackwatch_alert:merged{alertname="HaproxyOldWorkers"}
         for: 60m # old workers exit when their clients disconnect
@@ -197,14 +212,14 @@ groups:
           runbook_url: /runbooks/HaproxyOldWorkers.md
           dashboard_url: /d/rackwatch-haproxy
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxyOldWorkers', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"haproxy:rackwatch_alert:ended{alert='HaproxyOldWorkers', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *haproxy-verdict
+          last_seen: *haproxy-last_seen
+          last_seen_local: *haproxy-last_seen_local
+          fault_period: *haproxy-fault_period-2
+          end_reason: *haproxy-end_reason-2
 
+      # Fires when: No load balancer has a usable server for a backend: all are down, in maintenance or drained.
+      # Delay: 2m. Key: HaproxyNoServers.for
       # A backend without configured servers is not down. Aggregated over load balancers, because one that reaches a
       # server is sufficient.
       - alert: HaproxyNoServers
@@ -230,14 +245,16 @@ groups:
           runbook_url: /runbooks/HaproxyNoServers.md
           dashboard_url: /d/rackwatch-haproxy
           dashboard_panel: "31682" # Backends down
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *haproxy-verdict
+          last_seen: *haproxy-last_seen
+          last_seen_local: *haproxy-last_seen_local
           fault_period: >-
             {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxyNoServers', cluster=%q, project=%q, proxy=%q}" $labels.cluster $labels.project $labels.proxy | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"haproxy:rackwatch_alert:ended{alert='HaproxyNoServers', cluster=%q, project=%q, proxy=%q}\" $labels.cluster $labels.project $labels.proxy | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: The health checks of a backend server fail, so HAProxy does not use it.
+      # Delay: 5m. Key: HaproxyServerDown.for
       # Aggregated over load balancers: the one that reports the most servers as down counts.
       - alert: HaproxyServerDown
         expr: >-
@@ -263,14 +280,16 @@ groups:
           runbook_url: /runbooks/HaproxyServerDown.md
           dashboard_url: /d/rackwatch-haproxy
           dashboard_panel: "90238" # Backends
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *haproxy-verdict
+          last_seen: *haproxy-last_seen
+          last_seen_local: *haproxy-last_seen_local
           fault_period: >-
             {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxyServerDown', cluster=%q, project=%q, proxy=%q}" $labels.cluster $labels.project $labels.proxy | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"haproxy:rackwatch_alert:ended{alert='HaproxyServerDown', cluster=%q, project=%q, proxy=%q}\" $labels.cluster $labels.project $labels.proxy | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: HAProxy cannot reach the agent of a backend server.
+      # Delay: 10m. Key: HaproxyAgentSilent.for
       - alert: HaproxyAgentSilent
         expr: haproxy:rackwatch_alert:merged{alertname="HaproxyAgentSilent"}
         for: 10m # a restart of the agent
@@ -286,14 +305,17 @@ groups:
           runbook_url: /runbooks/HaproxyAgentSilent.md
           dashboard_url: /d/rackwatch-haproxy
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:haproxy_period{alert='HaproxyAgentSilent', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"haproxy:rackwatch_alert:ended{alert='HaproxyAgentSilent', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *haproxy-verdict
+          last_seen: *haproxy-last_seen
+          last_seen_local: *haproxy-last_seen_local
+          fault_period: *haproxy-fault_period-2
+          end_reason: *haproxy-end_reason-2
 
+      # Fires when: More than 5 % of the responses of an HAProxy frontend have a 5xx status, while it answers more than
+      #   0.2 requests per second.
+      # Delay: 5m. Key: HaproxyErrors.for
+      # Threshold: 0.05. Key: HaproxyErrors
+      # Threshold: 0.2. Key: HaproxyErrors.min_rate
       # Aggregated over load balancers and response codes, for the ratio. Requires more than 0.2 requests per
       # second, because with less traffic a single error gives a high ratio.
       - alert: HaproxyErrors
@@ -320,10 +342,14 @@ groups:
           runbook_url: /runbooks/HaproxyErrors.md
           dashboard_url: /d/rackwatch-haproxy
           dashboard_panel: "88411" # 5xx rate
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *haproxy-verdict
+          last_seen: *haproxy-last_seen
+          last_seen_local: *haproxy-last_seen_local
 
+      # Fires when: More than 0 requests are queued in an HAProxy backend, because all its servers have reached their
+      #   connection limit.
+      # Delay: 5m. Key: HaproxyQueue.for
+      # Threshold: 0. Key: HaproxyQueue
       # Aggregated over load balancers, which have the same servers.
       - alert: HaproxyQueue
         expr: max without (name, member) (rackwatch_scrapes:haproxy_backend_current_queue) > 0
@@ -338,6 +364,6 @@ groups:
           runbook_url: /runbooks/HaproxyQueue.md
           dashboard_url: /d/rackwatch-haproxy
           dashboard_panel: "10887" # Queued requests
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + haproxy:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *haproxy-verdict
+          last_seen: *haproxy-last_seen
+          last_seen_local: *haproxy-last_seen_local

@@ -1,9 +1,10 @@
-# Generated from src/checks and src/rules by `npm run rules`.
-#
-# Metrics of node_exporter on the members, which prometheus.yml scrapes or rackwatch reads.
-# `instance` identifies the host: only the scrape job in prometheus.yml adds the label `member`, and your own
-# job may not.
+# Generated from src/checks, src/rules and the runbooks by `npm run rules`.
+# The comment above each alert says when it fires. "Key" is the key under `limits:` in rackwatch.yaml. The thresholds that
+# rackwatch applies are not part of the rules: if you change one later, its comment keeps the old value.
 groups:
+  # Metrics of node_exporter on the members, which prometheus.yml scrapes or rackwatch reads.
+  # `instance` identifies the host: only the scrape job in prometheus.yml adds the label `member`, and your own
+  # job may not.
   - name: hosts
     rules:
       # What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, its series
@@ -38,7 +39,7 @@ groups:
         expr: max without (replica, job, state) (node_zfs_zpool_state{state!="online"}) or host:node_zfs_zpool_state:not_online and on (cluster, instance) max_over_time(up[5m]) > up
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
-      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in alerts/README.md.
       - record: hosts:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: hosts:rackwatch_scrapes:down
@@ -46,7 +47,7 @@ groups:
       # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
       - record: rackwatch_scrapes:hosts_accepted
         expr: max without (instance, replica, job) (rackwatch_alert_accepted_info) or rackwatch_scrapes:hosts_accepted and on (cluster) hosts:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:hosts_accepted[5m]) and on (cluster) hosts:rackwatch_scrapes:down
-      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in alerts/README.md.
       - record: hosts:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) hosts:rackwatch_utc_offset_seconds:last and on (cluster) up
       # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
@@ -69,6 +70,8 @@ groups:
           (rackwatch_alert_explained_info{rule_file="hosts"}
           or hosts:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
+      # Fires when: A ZFS pool of a member is not online.
+      # Delay: 5m. Key: HostZfsPoolUnhealthy.for
       # Aggregated over the states, so that a pool that gets worse remains one alert.
       - alert: HostZfsPoolUnhealthy
         expr: >-
@@ -92,21 +95,27 @@ groups:
           runbook_url: /runbooks/HostZfsPoolUnhealthy.md
           dashboard_url: /d/rackwatch-server
           dashboard_panel: "25210" # ZFS pools
-          # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
-          verdict: &verdict >-
+          # The state of the alert's cluster and its causes, as on the overview. Notifications start with this text.
+          verdict: &hosts-verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
             {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + hosts:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          # The last minute in which the condition was true, in UTC.
+          last_seen: &hosts-last_seen '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          # The same in the time zone of rackwatch.
+          last_seen_local: &hosts-last_seen_local '{{ range printf "time() + hosts:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
           fault_period: >-
             {{ with printf "rackwatch_scrapes:hosts_period{alert='HostZfsPoolUnhealthy', cluster=%q, member=%q, zpool=%q}" $labels.cluster $labels.member $labels.zpool | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"hosts:rackwatch_alert:ended{alert='HostZfsPoolUnhealthy', cluster=%q, member=%q, zpool=%q}\" $labels.cluster $labels.member $labels.zpool | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: The clock of a member is not synchronised with a time server, and the kernel's estimate of its
+      #   maximum error has reached 16 s.
+      # Delay: 15m. Key: HostClockFree.for
+      # Threshold: 16. Key: HostClockFree
       # Without `rtcsync`, chrony does not set the kernel's sync status, so the rule also checks the maximum error.
       # That reaches 16 s, the limit of the kernel, only if nothing adjusts the clock.
       - alert: HostClockFree
@@ -123,10 +132,12 @@ groups:
           runbook_url: /runbooks/HostClockFree.md
           dashboard_url: /d/rackwatch-server
           dashboard_panel: "92003" # NTP sync
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + hosts:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *hosts-verdict
+          last_seen: *hosts-last_seen
+          last_seen_local: *hosts-last_seen_local
 
+      # Fires when: A RAID array of a member's system disks is degraded.
+      # Delay: 5m. Key: HostArrayDegraded.for
       - alert: HostArrayDegraded
         expr: >-
           ((host:node_md_disks:missing > 0)
@@ -149,14 +160,16 @@ groups:
           runbook_url: /runbooks/HostArrayDegraded.md
           dashboard_url: /d/rackwatch-server
           dashboard_panel: "58320" # Software RAID
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + hosts:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *hosts-verdict
+          last_seen: *hosts-last_seen
+          last_seen_local: *hosts-last_seen_local
           fault_period: >-
             {{ with printf "rackwatch_scrapes:hosts_period{alert='HostArrayDegraded', cluster=%q, member=%q, device=%q}" $labels.cluster $labels.member $labels.device | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"hosts:rackwatch_alert:ended{alert='HostArrayDegraded', cluster=%q, member=%q, device=%q}\" $labels.cluster $labels.member $labels.device | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: The CPUs of a server were busy for about 90 % or more of the last 30 minutes.
+      # Delay: 5m. Key: HostCpuSaturated.for
       # Notifies nobody, because the work may be intended. Probes report a service that suffers from it.
       - alert: HostCpuSaturated
         expr: hosts:rackwatch_alert:merged{alertname="HostCpuSaturated"}
@@ -172,14 +185,20 @@ groups:
           runbook_url: /runbooks/HostCpuSaturated.md
           dashboard_url: /d/rackwatch-server
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + hosts:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:hosts_period{alert='HostCpuSaturated', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+          verdict: *hosts-verdict
+          last_seen: *hosts-last_seen
+          last_seen_local: *hosts-last_seen_local
+          # When the fault began and ended.
+          fault_period: &hosts-fault_period >-
+            {{ with printf "rackwatch_scrapes:hosts_period{alert=%q, cluster=%q, thing=%q}" $labels.alertname $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"hosts:rackwatch_alert:ended{alert='HostCpuSaturated', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          # Why the alert has ended, for its closing message.
+          end_reason: &hosts-end_reason '{{ with printf "hosts:rackwatch_alert:ended{alert=%q, cluster=%q, thing=%q}" $labels.alertname $labels.cluster $labels.thing | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A system disk of a server or the disk of a Ceph monitor has used more than 90 % of its space or
+      #   inodes.
+      # Delay: 5m. Key: HostDiskNearlyFull.for
+      # Threshold: 0.9, applied by rackwatch. Key: HostDiskNearlyFull
       # File systems of the operating system and of Ceph's monitors. Instances have their own disks and alerts.
       - alert: HostDiskNearlyFull
         expr: >-
@@ -203,14 +222,16 @@ groups:
           runbook_url: /runbooks/HostDiskNearlyFull.md
           dashboard_url: /d/rackwatch-server
           dashboard_panel: "66429" # File systems
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + hosts:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *hosts-verdict
+          last_seen: *hosts-last_seen
+          last_seen_local: *hosts-last_seen_local
           fault_period: >-
             {{ with printf "rackwatch_scrapes:hosts_period{alert='HostDiskNearlyFull', cluster=%q, member=%q, mountpoint=%q}" $labels.cluster $labels.member $labels.mountpoint | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"hosts:rackwatch_alert:ended{alert='HostDiskNearlyFull', cluster=%q, member=%q, mountpoint=%q}\" $labels.cluster $labels.member $labels.mountpoint | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: A system disk of a server was writable, and is now read-only.
+      # Delay: 5m. Key: HostDiskReadOnly.for
       - alert: HostDiskReadOnly
         expr: hosts:rackwatch_alert:merged{alertname="HostDiskReadOnly"}
         for: 5m # a shutdown also remounts the disks
@@ -226,14 +247,14 @@ groups:
           runbook_url: /runbooks/HostDiskReadOnly.md
           dashboard_url: /d/rackwatch-server
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + hosts:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:hosts_period{alert='HostDiskReadOnly', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"hosts:rackwatch_alert:ended{alert='HostDiskReadOnly', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *hosts-verdict
+          last_seen: *hosts-last_seen
+          last_seen_local: *hosts-last_seen_local
+          fault_period: *hosts-fault_period
+          end_reason: *hosts-end_reason
 
+      # Fires when: A CPU or drive of a server without a BMC stays at its own critical temperature.
+      # Delay: 7m (5m in rackwatch, then 2m in the rule). Key: HostOverheating.for
       - alert: HostOverheating
         expr: hosts:rackwatch_alert:merged{alertname="HostOverheating"}
         for: 2m # short, because the check has already waited for five minutes
@@ -249,10 +270,8 @@ groups:
           runbook_url: /runbooks/HostOverheating.md
           dashboard_url: /d/rackwatch-server
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + hosts:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:hosts_period{alert='HostOverheating', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"hosts:rackwatch_alert:ended{alert='HostOverheating', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *hosts-verdict
+          last_seen: *hosts-last_seen
+          last_seen_local: *hosts-last_seen_local
+          fault_period: *hosts-fault_period
+          end_reason: *hosts-end_reason

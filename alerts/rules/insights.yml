@@ -1,8 +1,9 @@
-# Generated from src/checks and src/rules by `npm run rules`.
-#
-# Alerts that combine several sources: missing routes, exhausted redundancy, and failures that the cluster would
-# not survive. Also probes, and the certificates of services.
+# Generated from src/checks, src/rules and the runbooks by `npm run rules`.
+# The comment above each alert says when it fires. "Key" is the key under `limits:` in rackwatch.yaml. The thresholds that
+# rackwatch applies are not part of the rules: if you change one later, its comment keeps the old value.
 groups:
+  # Alerts that combine several sources: missing routes, exhausted redundancy, and failures that the cluster would
+  # not survive. Also probes, and the certificates of services.
   - name: insights-history
     interval: 4m
     rules:
@@ -14,14 +15,14 @@ groups:
     rules:
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
-      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in alerts/README.md.
       - record: insights:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: insights:rackwatch_scrapes:down
         expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(insights:rackwatch_scrapes:down[2m30s]))
       - record: rackwatch_scrapes:join_coverage_ratio
         expr: max without (instance, replica, job) (rackwatch_join_coverage_ratio) or rackwatch_scrapes:join_coverage_ratio and on (cluster) insights:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:join_coverage_ratio[5m]) and on (cluster) insights:rackwatch_scrapes:down
-      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in alerts/README.md.
       - record: insights:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) insights:rackwatch_utc_offset_seconds:last and on (cluster) up
       # What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, its series
@@ -71,6 +72,10 @@ groups:
           (rackwatch_alert_explained_info{rule_file="insights"}
           or insights:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
+      # Fires when: rackwatch can match less than 100 % of the objects that two sources share, because their names
+      #   differ.
+      # Delay: 1h. Key: JoinIncomplete.for
+      # Threshold: 1. Key: JoinIncomplete
       # Below 1, the member of some instance or OSD is unknown, and alerts about it lack the label `member`.
       - alert: JoinIncomplete
         expr: rackwatch_scrapes:join_coverage_ratio < 1
@@ -85,17 +90,22 @@ groups:
           runbook_url: /runbooks/JoinIncomplete.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "61108" # Names matched between sources
-          # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
-          verdict: &verdict >-
+          # The state of the alert's cluster and its causes, as on the overview. Notifications start with this text.
+          verdict: &insights-verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
             {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          # The last minute in which the condition was true, in UTC.
+          last_seen: &insights-last_seen '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          # The same in the time zone of rackwatch.
+          last_seen_local: &insights-last_seen_local '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
 
+      # Fires when: The SMART data of a drive shows a failed self-assessment, self-test or attribute, a critical warning,
+      #   too few spare blocks, unreadable sectors or new errors, or Ceph expects its failure within twelve weeks.
+      # Delay: 5m. Key: DriveFailing.for
       - alert: DriveFailing
         expr: insights:rackwatch_alert:merged{alertname="DriveFailing"}
         for: 5m # the other sources add the bay and the OSD meanwhile
@@ -111,14 +121,19 @@ groups:
           runbook_url: /runbooks/DriveFailing.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:insights_period{alert='DriveFailing', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+          verdict: *insights-verdict
+          last_seen: *insights-last_seen
+          last_seen_local: *insights-last_seen_local
+          # When the fault began and ended.
+          fault_period: &insights-fault_period >-
+            {{ with printf "rackwatch_scrapes:insights_period{alert=%q, cluster=%q, thing=%q}" $labels.alertname $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='DriveFailing', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          # Why the alert has ended, for its closing message.
+          end_reason: &insights-end_reason '{{ with printf "insights:rackwatch_alert:ended{alert=%q, cluster=%q, thing=%q}" $labels.alertname $labels.cluster $labels.thing | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: An SSD has used more than 90 % of its rated writes, or reports that it is worn out.
+      # Delay: 15m. Key: DriveWornOut.for
+      # Threshold: 0.9, applied by rackwatch. Key: DriveWornOut
       - alert: DriveWornOut
         expr: insights:rackwatch_alert:merged{alertname="DriveWornOut"}
         for: 15m # DriveFailing fires first
@@ -134,14 +149,14 @@ groups:
           runbook_url: /runbooks/DriveWornOut.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:insights_period{alert='DriveWornOut', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='DriveWornOut', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *insights-verdict
+          last_seen: *insights-last_seen
+          last_seen_local: *insights-last_seen_local
+          fault_period: *insights-fault_period
+          end_reason: *insights-end_reason
 
+      # Fires when: The last SMART sample of a drive shows a temperature beyond the drive's own limit.
+      # Delay: 15m. Key: DriveTooHot.for
       - alert: DriveTooHot
         expr: insights:rackwatch_alert:merged{alertname="DriveTooHot"}
         for: 15m # DriveFailing fires first
@@ -157,14 +172,14 @@ groups:
           runbook_url: /runbooks/DriveTooHot.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:insights_period{alert='DriveTooHot', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='DriveTooHot', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *insights-verdict
+          last_seen: *insights-last_seen
+          last_seen_local: *insights-last_seen_local
+          fault_period: *insights-fault_period
+          end_reason: *insights-end_reason
 
+      # Fires when: A router lacks a route that should be announced, or lacks one of the next hops of this route.
+      # Delay: 5m. Key: RouteMissing.for
       - alert: RouteMissing
         expr: insights:rackwatch_alert:merged{alertname="RouteMissing"}
         for: 5m # a router learns its routes within a minute after its start
@@ -182,14 +197,16 @@ groups:
           runbook_url: /runbooks/RouteMissing.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "24079" # Missing routes
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:insights_period{alert='RouteMissing', cluster=%q, prefix=%q}" $labels.cluster $labels.prefix | query -}}
+          verdict: *insights-verdict
+          last_seen: *insights-last_seen
+          last_seen_local: *insights-last_seen_local
+          fault_period: &insights-fault_period-2 >-
+            {{ with printf "rackwatch_scrapes:insights_period{alert=%q, cluster=%q, prefix=%q}" $labels.alertname $labels.cluster $labels.prefix | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='RouteMissing', cluster=%q, prefix=%q}\" $labels.cluster $labels.prefix | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &insights-end_reason-2 '{{ with printf "insights:rackwatch_alert:ended{alert=%q, cluster=%q, prefix=%q}" $labels.alertname $labels.cluster $labels.prefix | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: No router has a route to a prefix that should be announced.
+      # Delay: 3m. Key: PrefixUnreachable.for
       - alert: PrefixUnreachable
         expr: insights:rackwatch_alert:merged{alertname="PrefixUnreachable"}
         for: 3m # after a failure, graceful restart keeps routes for two minutes
@@ -206,14 +223,14 @@ groups:
           runbook_url: /runbooks/PrefixUnreachable.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "44667" # Routers by prefix
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:insights_period{alert='PrefixUnreachable', cluster=%q, prefix=%q}" $labels.cluster $labels.prefix | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='PrefixUnreachable', cluster=%q, prefix=%q}\" $labels.cluster $labels.prefix | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *insights-verdict
+          last_seen: *insights-last_seen
+          last_seen_local: *insights-last_seen_local
+          fault_period: *insights-fault_period-2
+          end_reason: *insights-end_reason-2
 
+      # Fires when: A router has a route that does not match the configuration of LXD.
+      # Delay: 15m. Key: RouteUnexpected.for
       - alert: RouteUnexpected
         expr: insights:rackwatch_alert:merged{alertname="RouteUnexpected"}
         for: 15m # both members may announce a moved instance until graceful restart ends
@@ -231,14 +248,19 @@ groups:
           runbook_url: /runbooks/RouteUnexpected.md
           dashboard_url: /d/rackwatch-routing
           dashboard_panel: "63086" # Unexpected routes
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *insights-verdict
+          last_seen: *insights-last_seen
+          last_seen_local: *insights-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:insights_period{alert='RouteUnexpected', cluster=%q, prefix=%q, nexthop=%q}" $labels.cluster $labels.prefix $labels.nexthop | query -}}
+            {{ with printf "rackwatch_scrapes:insights_period{alert=%q, cluster=%q, prefix=%q, nexthop=%q}" $labels.alertname $labels.cluster $labels.prefix $labels.nexthop | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='RouteUnexpected', cluster=%q, prefix=%q, nexthop=%q}\" $labels.cluster $labels.prefix $labels.nexthop | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "insights:rackwatch_alert:ended{alert=%q, cluster=%q, prefix=%q, nexthop=%q}" $labels.alertname $labels.cluster $labels.prefix $labels.nexthop | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A certificate that a service presents to clients has less than 12.5 % of its lifetime left, and less
+      #   than 30 days.
+      # Delay: 5m. Key: ServedCertificateExpiring.for
+      # Threshold: 30, applied by rackwatch. Key: ServedCertificateExpiring
+      # Threshold: 0.125, applied by rackwatch. Key: ServedCertificateExpiring.lifetime
       - alert: ServedCertificateExpiring
         expr: insights:rackwatch_alert:merged{alertname="ServedCertificateExpiring"}
         for: 5m # a certificate of twelve hours only has 90 minutes left
@@ -254,14 +276,14 @@ groups:
           runbook_url: /runbooks/ServedCertificateExpiring.md
           dashboard_url: /d/rackwatch-overview
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:insights_period{alert='ServedCertificateExpiring', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='ServedCertificateExpiring', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *insights-verdict
+          last_seen: *insights-last_seen
+          last_seen_local: *insights-last_seen_local
+          fault_period: *insights-fault_period
+          end_reason: *insights-end_reason
 
+      # Fires when: A certificate that a service presents to clients has expired, or is not yet valid.
+      # Delay: 2m. Key: ServedCertificateInvalid.for
       - alert: ServedCertificateInvalid
         expr: insights:rackwatch_alert:merged{alertname="ServedCertificateInvalid"}
         for: 2m # a service that was stopped renews its certificate when it starts
@@ -277,14 +299,16 @@ groups:
           runbook_url: /runbooks/ServedCertificateInvalid.md
           dashboard_url: /d/rackwatch-overview
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:insights_period{alert='ServedCertificateInvalid', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='ServedCertificateInvalid', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *insights-verdict
+          last_seen: *insights-last_seen
+          last_seen_local: *insights-last_seen_local
+          fault_period: *insights-fault_period
+          end_reason: *insights-end_reason
 
+      # Fires when: rackwatch has found a new leader or term more than 4 times within ten minutes in the cluster
+      #   database, in the Ceph quorum or in an OVN database.
+      # Delay: 5m. Key: LeaderUnstable.for
+      # Threshold: 4, applied by rackwatch. Key: LeaderUnstable
       - alert: LeaderUnstable
         expr: insights:rackwatch_alert:merged{alertname="LeaderUnstable"}
         for: 5m # a restart of all servers causes several elections
@@ -300,14 +324,16 @@ groups:
           runbook_url: /runbooks/LeaderUnstable.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:insights_period{alert='LeaderUnstable', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='LeaderUnstable', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *insights-verdict
+          last_seen: *insights-last_seen
+          last_seen_local: *insights-last_seen_local
+          fault_period: *insights-fault_period
+          end_reason: *insights-end_reason
 
+      # Fires when: If a member failed now, the others would lack the memory, storage, gateways or quorum to replace it,
+      #   although they could have replaced it during more than 50 % of the last day.
+      # Delay: 30m. Key: MemberLossNotSurvivable.for
+      # Threshold: 0.5. Key: MemberLossNotSurvivable
       # Ignores storage_recovery: if a pool has as many copies as hosts, Ceph can never restore the copies of a lost
       # host. The alert fires only if the loss was survivable for most of the last day, or if the alert was already
       # active in that day. A shorter period would cause false alerts: even a cluster with too little memory
@@ -336,10 +362,12 @@ groups:
           runbook_url: /runbooks/MemberLossNotSurvivable.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "33827" # Loss of a server
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *insights-verdict
+          last_seen: *insights-last_seen
+          last_seen_local: *insights-last_seen_local
 
+      # Fires when: If an OSD failed, the remaining OSDs of its class on the same host could not store its data.
+      # Delay: 1h. Key: OsdLossNotSurvivable.for
       # Aggregated over OSDs, to count them.
       - alert: OsdLossNotSurvivable
         expr: >-
@@ -363,10 +391,12 @@ groups:
           runbook_url: /runbooks/OsdLossNotSurvivable.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "54717" # Space after the loss of an OSD
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *insights-verdict
+          last_seen: *insights-last_seen
+          last_seen_local: *insights-last_seen_local
 
+      # Fires when: A redundant component has fewer working daemons, hosts or instances than the cluster needs.
+      # Delay: 3m. Key: RedundancyBelowMinimum.for
       - alert: RedundancyBelowMinimum
         expr: insights:rackwatch_alert:merged{alertname="RedundancyBelowMinimum"}
         for: 3m # failovers take at most a minute
@@ -383,14 +413,17 @@ groups:
           runbook_url: /runbooks/RedundancyBelowMinimum.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "30050" # Redundancy
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:insights_period{alert='RedundancyBelowMinimum', cluster=%q, part=%q, member=%q, name=%q}" $labels.cluster $labels.part $labels.member $labels.name | query -}}
+          verdict: *insights-verdict
+          last_seen: *insights-last_seen
+          last_seen_local: *insights-last_seen_local
+          fault_period: &insights-fault_period-3 >-
+            {{ with printf "rackwatch_scrapes:insights_period{alert=%q, cluster=%q, part=%q, member=%q, name=%q}" $labels.alertname $labels.cluster $labels.part $labels.member $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='RedundancyBelowMinimum', cluster=%q, part=%q, member=%q, name=%q}\" $labels.cluster $labels.part $labels.member $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &insights-end_reason-3 '{{ with printf "insights:rackwatch_alert:ended{alert=%q, cluster=%q, part=%q, member=%q, name=%q}" $labels.alertname $labels.cluster $labels.part $labels.member $labels.name | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A redundant component has only the minimum number of units (daemons, hosts or devices) left, and no
+      #   member is in maintenance.
+      # Delay: 10m. Key: RedundancyExhausted.for
       - alert: RedundancyExhausted
         expr: insights:rackwatch_alert:merged{alertname="RedundancyExhausted"}
         for: 10m # longer than a restart
@@ -408,14 +441,14 @@ groups:
           runbook_url: /runbooks/RedundancyExhausted.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "30050" # Redundancy
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:insights_period{alert='RedundancyExhausted', cluster=%q, part=%q, member=%q, name=%q}" $labels.cluster $labels.part $labels.member $labels.name | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='RedundancyExhausted', cluster=%q, part=%q, member=%q, name=%q}\" $labels.cluster $labels.part $labels.member $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *insights-verdict
+          last_seen: *insights-last_seen
+          last_seen_local: *insights-last_seen_local
+          fault_period: *insights-fault_period-3
+          end_reason: *insights-end_reason-3
 
+      # Fires when: A probe has failed in two rounds in a row, and no fault has cut its path.
+      # Delay: 3m. Key: ProbeFailing.for
       - alert: ProbeFailing
         expr: insights:rackwatch_alert:merged{alertname="ProbeFailing"}
         for: 3m # longer than the boot of an instance, and than the other sources need to find a cause
@@ -431,14 +464,14 @@ groups:
           runbook_url: /runbooks/ProbeFailing.md
           dashboard_url: /d/rackwatch-probes
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:insights_period{alert='ProbeFailing', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='ProbeFailing', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *insights-verdict
+          last_seen: *insights-last_seen
+          last_seen_local: *insights-last_seen_local
+          fault_period: *insights-fault_period
+          end_reason: *insights-end_reason
 
+      # Fires when: A probe fails or loses requests, and a fault on its path explains that.
+      # Delay: 3m. Key: ProbePathCut.for
       # Notifies nobody, because the alert of the cause names the service.
       - alert: ProbePathCut
         expr: insights:rackwatch_alert:merged{alertname="ProbePathCut"}
@@ -455,14 +488,15 @@ groups:
           runbook_url: /runbooks/ProbePathCut.md
           dashboard_url: /d/rackwatch-probes
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:insights_period{alert='ProbePathCut', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='ProbePathCut', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *insights-verdict
+          last_seen: *insights-last_seen
+          last_seen_local: *insights-last_seen_local
+          fault_period: *insights-fault_period
+          end_reason: *insights-end_reason
 
+      # Fires when: A probe has failed and then answered again more than 3 times within 40 rounds.
+      # Delay: 10m. Key: ProbeLosingRequests.for
+      # Threshold: 3, applied by rackwatch. Key: ProbeLosingRequests
       - alert: ProbeLosingRequests
         expr: insights:rackwatch_alert:merged{alertname="ProbeLosingRequests"}
         for: 10m # the finding ends after 15 rounds without a loss
@@ -478,14 +512,15 @@ groups:
           runbook_url: /runbooks/ProbeLosingRequests.md
           dashboard_url: /d/rackwatch-probes
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:insights_period{alert='ProbeLosingRequests', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='ProbeLosingRequests', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *insights-verdict
+          last_seen: *insights-last_seen
+          last_seen_local: *insights-last_seen_local
+          fault_period: *insights-fault_period
+          end_reason: *insights-end_reason
 
+      # Fires when: Probes fail because the rackwatch host itself has no route or link, or because its resolver answers
+      #   for no name.
+      # Delay: 5m. Key: ProbesCutOff.for
       - alert: ProbesCutOff
         expr: insights:rackwatch_alert:merged{alertname="ProbesCutOff"}
         for: 5m # longer than the alerts about a silent cluster, which explain it
@@ -501,10 +536,8 @@ groups:
           runbook_url: /runbooks/ProbesCutOff.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + insights:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:insights_period{alert='ProbesCutOff', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"insights:rackwatch_alert:ended{alert='ProbesCutOff', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *insights-verdict
+          last_seen: *insights-last_seen
+          last_seen_local: *insights-last_seen_local
+          fault_period: *insights-fault_period
+          end_reason: *insights-end_reason

@@ -1,7 +1,8 @@
-# Generated from src/checks and src/rules by `npm run rules`.
-#
-# LXD and Incus: the cluster, its instances and storage, and the links of its hosts.
+# Generated from src/checks, src/rules and the runbooks by `npm run rules`.
+# The comment above each alert says when it fires. "Key" is the key under `limits:` in rackwatch.yaml. The thresholds that
+# rackwatch applies are not part of the rules: if you change one later, its comment keeps the old value.
 groups:
+  # LXD and Incus: the cluster, its instances and storage, and the links of its hosts.
   - name: lxd-history
     interval: 4m
     rules:
@@ -40,7 +41,7 @@ groups:
           ) unless on (cluster, alertname, description, device, fingerprint, kind, member, name, network, peer, pool, project, resource, thing, volume, warning) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (lxd:rackwatch_alert:held)
           or last_over_time(lxd:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, description, device, fingerprint, kind, member, name, network, peer, pool, project, resource, thing, volume, warning) lxd:rackwatch_alert:closing == 1 and on (cluster, alertname, description, device, fingerprint, kind, member, name, network, peer, pool, project, resource, thing, volume, warning, explained) ALERTS{alertstate="firing"}
-      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in alerts/README.md.
       - record: lxd:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) lxd:rackwatch_utc_offset_seconds:last and on (cluster) up
       # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
@@ -51,7 +52,7 @@ groups:
           or on (cluster, alert) rackwatch_scrapes:lxd_period and on (cluster, alert) (lxd:rackwatch_alert:held or lxd:rackwatch_alert:ended)
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
-      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in alerts/README.md.
       - record: lxd:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: lxd:rackwatch_scrapes:down
@@ -86,6 +87,8 @@ groups:
           (rackwatch_alert_explained_info{rule_file="lxd"}
           or lxd:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
+      # Fires when: A member is offline in LXD or Incus, and nobody evacuated it.
+      # Delay: 1m, or up to 2m while rackwatch confirms the fault. Key: MemberOffline.for
       - alert: MemberOffline
         expr: lxd:rackwatch_alert:merged{alertname="MemberOffline"}
         for: 1m # LXD itself waits for 20 s (cluster.offline_threshold)
@@ -104,21 +107,28 @@ groups:
           runbook_url: /runbooks/MemberOffline.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members
-          # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
-          verdict: &verdict >-
+          # The state of the alert's cluster and its causes, as on the overview. Notifications start with this text.
+          verdict: &lxd-verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
             {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='MemberOffline', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
+          # The last minute in which the condition was true, in UTC.
+          last_seen: &lxd-last_seen '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          # The same in the time zone of rackwatch.
+          last_seen_local: &lxd-last_seen_local '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          # When the fault began and ended.
+          fault_period: &lxd-fault_period >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert=%q, cluster=%q, member=%q}" $labels.alertname $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='MemberOffline', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          # Why the alert has ended, for its closing message.
+          end_reason: &lxd-end_reason '{{ with printf "lxd:rackwatch_alert:ended{alert=%q, cluster=%q, member=%q}" $labels.alertname $labels.cluster $labels.member | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: LXD declared a member offline and started its instances on other members, but the member's BMC
+      #   reports that the server is on.
+      # Delay: none. Key: HealedMemberStillPowered.for
       # Immediate, because two writers on one RBD image destroy it.
       - alert: HealedMemberStillPowered
         expr: lxd:rackwatch_alert:merged{alertname="HealedMemberStillPowered"}
@@ -135,14 +145,14 @@ groups:
           runbook_url: /runbooks/HealedMemberStillPowered.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='HealedMemberStillPowered', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='HealedMemberStillPowered', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period
+          end_reason: *lxd-end_reason
 
+      # Fires when: The cluster declared a member offline and started its instances on other members.
+      # Delay: none. Key: MemberHealedAway.for
       # Immediate, because LXD has already waited for cluster.healing_threshold.
       - alert: MemberHealedAway
         expr: lxd:rackwatch_alert:merged{alertname="MemberHealedAway"}
@@ -159,14 +169,14 @@ groups:
           runbook_url: /runbooks/MemberHealedAway.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='MemberHealedAway', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='MemberHealedAway', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period
+          end_reason: *lxd-end_reason
 
+      # Fires when: A member is blocked, because the members run different versions of LXD or Incus.
+      # Delay: 30m. Key: MemberBlocked.for
       - alert: MemberBlocked
         expr: lxd:rackwatch_alert:merged{alertname="MemberBlocked"}
         for: 30m # during an upgrade, members wait for each other for minutes
@@ -183,14 +193,14 @@ groups:
           runbook_url: /runbooks/MemberBlocked.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='MemberBlocked', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='MemberBlocked', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period
+          end_reason: *lxd-end_reason
 
+      # Fires when: An evacuated member does not answer.
+      # Delay: 30m. Key: EvacuatedMemberUnreachable.for
       - alert: EvacuatedMemberUnreachable
         expr: lxd:rackwatch_alert:merged{alertname="EvacuatedMemberUnreachable"}
         for: 30m # a reboot with memory test and firmware updates takes up to 20 minutes
@@ -206,14 +216,15 @@ groups:
           runbook_url: /runbooks/EvacuatedMemberUnreachable.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='EvacuatedMemberUnreachable', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='EvacuatedMemberUnreachable', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period
+          end_reason: *lxd-end_reason
 
+      # Fires when: A member is in maintenance, which lasts from the start of its evacuation until twelve minutes after
+      #   its restore.
+      # Delay: none. Key: MemberInMaintenance.for
       # Sends no notification, but mutes the alerts of a reboot that no finding can explain. Immediate, so that it starts
       # before them. Those outlast a failure too, so it takes over when the member returns. Aggregated over the two
       # alerts of a failure.
@@ -235,14 +246,16 @@ groups:
           runbook_url: /runbooks/MemberInMaintenance.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
           fault_period: >-
             {{ with printf "rackwatch_scrapes:lxd_period{alert='MemberInMaintenance', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='MemberInMaintenance', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: A member is still in maintenance.
+      # Delay: 2h. Key: MaintenanceOverrun.for
       - alert: MaintenanceOverrun
         expr: >-
           ((rackwatch_scrapes:member_maintenance == 1)
@@ -266,10 +279,14 @@ groups:
           runbook_url: /runbooks/MaintenanceOverrun.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
 
+      # Fires when: Several members are in maintenance at the same time, and either they make up at least 50 % of the
+      #   cluster, or a component has no redundancy left.
+      # Delay: 2m. Key: SeveralMembersInMaintenance.for
+      # Threshold: 0.5, applied by rackwatch. Key: SeveralMembersInMaintenance
       - alert: SeveralMembersInMaintenance
         expr: lxd:rackwatch_alert:merged{alertname="SeveralMembersInMaintenance"}
         for: 2m # a restore may end after the next evacuation has started
@@ -286,14 +303,16 @@ groups:
           runbook_url: /runbooks/SeveralMembersInMaintenance.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "86611" # Members
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='SeveralMembersInMaintenance', cluster=%q}" $labels.cluster | query -}}
+            {{ with printf "rackwatch_scrapes:lxd_period{alert=%q, cluster=%q}" $labels.alertname $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='SeveralMembersInMaintenance', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "lxd:rackwatch_alert:ended{alert=%q, cluster=%q}" $labels.alertname $labels.cluster | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: LXD or Incus reports a storage pool as unavailable.
+      # Delay: 5m. Key: StoragePoolUnavailable.for
       - alert: StoragePoolUnavailable
         expr: lxd:rackwatch_alert:merged{alertname="StoragePoolUnavailable"}
         for: 5m # Ceph does not respond during an election, and a host imports its pools one after the other when it starts
@@ -305,18 +324,21 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='StoragePoolUnavailable', cluster=%q, member=%q, pool=%q})" $labels.cluster $labels.member $labels.pool | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The server has not been able to read pool {{ $labels.pool }} ({{ $labels.driver }}) for five minutes. Instances on it
-            hang at their next read, or do not start. lxc (or incus) storage info {{ $labels.pool }} shows the reason.
+            hang at their next read, or do not start. Look for the reason in lxc (or incus) warning list, and in the log of
+            the server.
           runbook_url: /runbooks/StoragePoolUnavailable.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "11430" # Storage pools
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='StoragePoolUnavailable', cluster=%q, member=%q, pool=%q}" $labels.cluster $labels.member $labels.pool | query -}}
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: &lxd-fault_period-2 >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert=%q, cluster=%q, member=%q, pool=%q}" $labels.alertname $labels.cluster $labels.member $labels.pool | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='StoragePoolUnavailable', cluster=%q, member=%q, pool=%q}\" $labels.cluster $labels.member $labels.pool | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &lxd-end_reason-2 '{{ with printf "lxd:rackwatch_alert:ended{alert=%q, cluster=%q, member=%q, pool=%q}" $labels.alertname $labels.cluster $labels.member $labels.pool | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: LXD or Incus returns an error when asked for the size of a storage pool.
+      # Delay: 10m. Key: StoragePoolUnmanageable.for
       - alert: StoragePoolUnmanageable
         expr: lxd:rackwatch_alert:merged{alertname="StoragePoolUnmanageable"}
         for: 10m # ignores a reboot of the server that runs the storage controller
@@ -333,14 +355,17 @@ groups:
           runbook_url: /runbooks/StoragePoolUnmanageable.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='StoragePoolUnmanageable', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: &lxd-fault_period-3 >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert=%q, cluster=%q, thing=%q}" $labels.alertname $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='StoragePoolUnmanageable', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &lxd-end_reason-3 '{{ with printf "lxd:rackwatch_alert:ended{alert=%q, cluster=%q, thing=%q}" $labels.alertname $labels.cluster $labels.thing | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A storage pool that is not on Ceph uses more than 85 % of its space or of its inodes.
+      # Delay: 30m. Key: StoragePoolNearlyFull.for
+      # Threshold: 0.85, applied by rackwatch. Key: StoragePoolNearlyFull
       - alert: StoragePoolNearlyFull
         expr: lxd:rackwatch_alert:merged{alertname="StoragePoolNearlyFull"}
         for: 30m # a backup temporarily needs space
@@ -357,14 +382,16 @@ groups:
           runbook_url: /runbooks/StoragePoolNearlyFull.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "99688" # Storage pools over time
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='StoragePoolNearlyFull', cluster=%q, member=%q, pool=%q}" $labels.cluster $labels.member $labels.pool | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='StoragePoolNearlyFull', cluster=%q, member=%q, pool=%q}\" $labels.cluster $labels.member $labels.pool | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period-2
+          end_reason: *lxd-end_reason-2
 
+      # Fires when: More than 97 % of the space or inodes of a storage pool are used, and its volumes take their space as
+      #   they write.
+      # Delay: 2m. Key: StoragePoolFull.for
+      # Threshold: 0.97, applied by rackwatch. Key: StoragePoolFull
       - alert: StoragePoolFull
         expr: lxd:rackwatch_alert:merged{alertname="StoragePoolFull"}
         for: 2m # short, because the remaining space can run out within minutes
@@ -381,14 +408,14 @@ groups:
           runbook_url: /runbooks/StoragePoolFull.md
           dashboard_url: /d/rackwatch-storage
           dashboard_panel: "99688" # Storage pools over time
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='StoragePoolFull', cluster=%q, member=%q, pool=%q}" $labels.cluster $labels.member $labels.pool | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='StoragePoolFull', cluster=%q, member=%q, pool=%q}\" $labels.cluster $labels.member $labels.pool | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period-2
+          end_reason: *lxd-end_reason-2
 
+      # Fires when: An instance that should run is stopped, frozen or in the state Error, and its member is online.
+      # Delay: 1m, or 5m if the stop may have been requested. Key: InstanceDown.for
       # Without a sign of a crash or a failed start, rackwatch exposes the series four minutes later.
       - alert: InstanceDown
         expr: lxd:rackwatch_alert:merged{alertname="InstanceDown"}
@@ -400,19 +427,23 @@ groups:
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceDown', cluster=%q, project=%q, name=%q})" $labels.cluster $labels.project $labels.name | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} in project {{ . }}{{ end }}{{ end }} on {{ $labels.member }} should run, but does not.
-            Run lxc (or incus) info --show-log {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} --project {{ . }}{{ end }}{{ end }}.
+            {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} in project {{ . }}{{ end }}{{ end }} on {{ $labels.member }} should run, but does not. If it has crashed, read its
+            console log before a start erases it: lxc (or incus) console {{ $labels.name }} --show-log{{ with $labels.project }}{{ if ne . "default" }} --project {{ . }}{{ end }}{{ end }}. For a
+            failed start, or a virtual machine on LXD, use info instead of console.
           runbook_url: /runbooks/InstanceDown.md
           dashboard_url: /d/rackwatch-instance
           dashboard_panel: "57250" # Expected state
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceDown', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: &lxd-fault_period-4 >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert=%q, cluster=%q, project=%q, name=%q}" $labels.alertname $labels.cluster $labels.project $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceDown', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &lxd-end_reason-4 '{{ with printf "lxd:rackwatch_alert:ended{alert=%q, cluster=%q, project=%q, name=%q}" $labels.alertname $labels.cluster $labels.project $labels.name | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: An instance that an evacuation moved to another member has not moved back, although its original
+      #   member has returned.
+      # Delay: 2h. Key: InstanceDisplaced.for
       - alert: InstanceDisplaced
         expr: lxd:rackwatch_alert:merged{alertname="InstanceDisplaced"}
         for: 2h # time to move the instance back manually
@@ -424,18 +455,21 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceDisplaced', cluster=%q, project=%q, name=%q})" $labels.cluster $labels.project $labels.name | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.name }} is still on {{ $labels.member }}, although {{ $labels.origin }}, from which it was evacuated,
-            returned two hours ago. To move it back, run lxc (or incus) move {{ $labels.name }} --target {{ $labels.origin }}{{ with $labels.project }}{{ if ne . "default" }} --project {{ . }}{{ end }}{{ end }}.
+            returned two hours ago. To move it back, stop it, run lxc (or incus) move {{ $labels.name }} --target
+            {{ $labels.origin }}{{ with $labels.project }}{{ if ne . "default" }} --project {{ . }}{{ end }}{{ end }}, and start it again. Don't stop an ephemeral instance, because that deletes
+            it.
           runbook_url: /runbooks/InstanceDisplaced.md
           dashboard_url: /d/rackwatch-instances
           dashboard_panel: "16763" # Displaced instances
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceDisplaced', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceDisplaced', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period-4
+          end_reason: *lxd-end_reason-4
 
+      # Fires when: An instance can only run on its current member, so it would stay down if that member failed or was
+      #   evacuated.
+      # Delay: 60m. Key: InstanceWithoutDestination.for
       - alert: InstanceWithoutDestination
         expr: lxd:rackwatch_alert:merged{alertname="InstanceWithoutDestination"}
         for: 60m # time to change several members, groups or projects
@@ -451,14 +485,15 @@ groups:
           runbook_url: /runbooks/InstanceWithoutDestination.md
           dashboard_url: /d/rackwatch-instances
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceWithoutDestination', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceWithoutDestination', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period-3
+          end_reason: *lxd-end_reason-3
 
+      # Fires when: An instance has stopped without an API request: it was shut down from inside, or its init process or
+      #   QEMU ended.
+      # Delay: 1m. Key: InstanceEndedByItself.for
       - alert: InstanceEndedByItself
         expr: lxd:rackwatch_alert:merged{alertname="InstanceEndedByItself"}
         for: 1m # an instance that restarts itself stops first
@@ -469,20 +504,22 @@ groups:
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceEndedByItself', cluster=%q, project=%q, name=%q})" $labels.cluster $labels.project $labels.name | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} in project {{ . }}{{ end }}{{ end }} on {{ $labels.member }} has stopped without a request: it was
-            shut down from inside, or its first process ended. The server does not start it again. Run lxc (or incus) start
-            {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} --project {{ . }}{{ end }}{{ end }}.
+            {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} in project {{ . }}{{ end }}{{ end }} on {{ $labels.member }} has stopped without a request: it was shut down from
+            inside, or its first process ended. The server does not start it again. Read its console log before a start erases
+            it: lxc (or incus) console {{ $labels.name }} --show-log{{ with $labels.project }}{{ if ne . "default" }} --project {{ . }}{{ end }}{{ end }}. For a virtual machine on LXD, use info
+            instead of console.
           runbook_url: /runbooks/InstanceEndedByItself.md
           dashboard_url: /d/rackwatch-instance
           dashboard_panel: "54048" # OOM kills and crashes
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceEndedByItself', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceEndedByItself', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period-4
+          end_reason: *lxd-end_reason-4
 
+      # Fires when: An instance stopped while rackwatch received no events, so rackwatch can't tell a crash from a
+      #   requested stop.
+      # Delay: 5m (4m in rackwatch, then 1m in the rule). Key: InstanceStopUnexplained.for
       # rackwatch exposes the series from four minutes after the stop until a day after it.
       - alert: InstanceStopUnexplained
         expr: lxd:rackwatch_alert:merged{alertname="InstanceStopUnexplained"}
@@ -494,19 +531,19 @@ groups:
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceStopUnexplained', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            The instance stopped on {{ $labels.member }} while rackwatch received no events. If nobody stopped it, start it and
-            read its log. If it stops regularly, set user.rackwatch.may_stop=true on it.
+            The instance stopped on {{ $labels.member }} while rackwatch received no events. If nobody stopped it, read its
+            console log, and then start it. If it stops regularly, set user.rackwatch.may_stop=true on it.
           runbook_url: /runbooks/InstanceStopUnexplained.md
           dashboard_url: /d/rackwatch-instances
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceStopUnexplained', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceStopUnexplained', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period-3
+          end_reason: *lxd-end_reason-3
 
+      # Fires when: An instance is stopped, and rackwatch has not seen it run, but its power state says that it runs.
+      # Delay: 30m. Key: InstanceStartsAtBoot.for
       # Notifies nobody, because the owner may want it that way.
       - alert: InstanceStartsAtBoot
         expr: lxd:rackwatch_alert:merged{alertname="InstanceStartsAtBoot"}
@@ -523,14 +560,14 @@ groups:
           runbook_url: /runbooks/InstanceStartsAtBoot.md
           dashboard_url: /d/rackwatch-instances
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceStartsAtBoot', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceStartsAtBoot', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period-3
+          end_reason: *lxd-end_reason-3
 
+      # Fires when: The agent of a virtual machine has stopped answering, after it had answered within the last day.
+      # Delay: 30m. Key: InstanceAgentGone.for
       # Ignores virtual machines that never had an agent, such as those with another operating system. The recording
       # rule `instance_agent_seen` queries the metrics of LXD and Incus separately, because max_over_time() removes
       # the metric name: on the day of a migration from LXD to Incus, one selector for both would return duplicate
@@ -549,10 +586,13 @@ groups:
           runbook_url: /runbooks/InstanceAgentGone.md
           dashboard_url: /d/rackwatch-instance
           dashboard_panel: "38982" # VM agent
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
 
+      # Fires when: A running instance lacks an address that is fixed or has lasted, or has no address at all on a
+      #   network with DHCPv4.
+      # Delay: 7m. Key: InstanceAddressLost.for
       - alert: InstanceAddressLost
         expr: lxd:rackwatch_alert:merged{alertname="InstanceAddressLost"}
         for: 7m # the addresses of an instance are read every five minutes
@@ -568,14 +608,15 @@ groups:
           runbook_url: /runbooks/InstanceAddressLost.md
           dashboard_url: /d/rackwatch-instances
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceAddressLost', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceAddressLost', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period-3
+          end_reason: *lxd-end_reason-3
 
+      # Fires when: An address is used twice: by two running instances on one OVN network or on one bridge of a member,
+      #   by an instance and its gateway, or by the routers of two OVN networks on their uplink.
+      # Delay: 7m. Key: InstanceAddressDuplicate.for
       - alert: InstanceAddressDuplicate
         expr: lxd:rackwatch_alert:merged{alertname="InstanceAddressDuplicate"}
         for: 7m # the addresses of an instance are read every five minutes
@@ -592,14 +633,14 @@ groups:
           runbook_url: /runbooks/InstanceAddressDuplicate.md
           dashboard_url: /d/rackwatch-instances
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceAddressDuplicate', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceAddressDuplicate', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period-3
+          end_reason: *lxd-end_reason-3
 
+      # Fires when: The interface of a running instance is not a port of its Linux bridge.
+      # Delay: 3m. Key: InstanceOutsideBridge.for
       - alert: InstanceOutsideBridge
         expr: lxd:rackwatch_alert:merged{alertname="InstanceOutsideBridge"}
         for: 3m # the ports of a bridge are read once a minute
@@ -615,14 +656,15 @@ groups:
           runbook_url: /runbooks/InstanceOutsideBridge.md
           dashboard_url: /d/rackwatch-instances
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceOutsideBridge', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceOutsideBridge', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period-3
+          end_reason: *lxd-end_reason-3
 
+      # Fires when: An instance uses more than 97 % of its memory limit, not counting the page cache.
+      # Delay: 5m. Key: InstanceMemoryExhausted.for
+      # Threshold: 0.97, applied by rackwatch. Key: InstanceMemoryExhausted
       - alert: InstanceMemoryExhausted
         expr: lxd:rackwatch_alert:merged{alertname="InstanceMemoryExhausted"}
         for: 5m # a short peak ends by itself, or the kernel kills a process
@@ -638,14 +680,14 @@ groups:
           runbook_url: /runbooks/InstanceMemoryExhausted.md
           dashboard_url: /d/rackwatch-instances
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceMemoryExhausted', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceMemoryExhausted', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period-3
+          end_reason: *lxd-end_reason-3
 
+      # Fires when: Within the last 15 minutes, the kernel killed a process in an instance that reached its memory limit.
+      # Delay: none. Key: InstanceOutOfMemory.for
       - alert: InstanceOutOfMemory
         expr: lxd:rackwatch_alert:merged{alertname="InstanceOutOfMemory"}
         keep_firing_for: 3m
@@ -661,14 +703,15 @@ groups:
           runbook_url: /runbooks/InstanceOutOfMemory.md
           dashboard_url: /d/rackwatch-instance
           dashboard_panel: "54048" # OOM kills and crashes
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceOutOfMemory', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceOutOfMemory', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period-4
+          end_reason: *lxd-end_reason-4
 
+      # Fires when: An instance has restarted at least 4 times within half an hour, without a request.
+      # Delay: 2m. Key: InstanceRestartLoop.for
+      # Threshold: 4, applied by rackwatch. Key: InstanceRestartLoop
       - alert: InstanceRestartLoop
         expr: lxd:rackwatch_alert:merged{alertname="InstanceRestartLoop"}
         for: 2m # the count already delays the alert
@@ -680,18 +723,20 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceRestartLoop', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The instance crashes or reboots soon after each start, and the server starts it again. It is listed as running,
-            but its services are interrupted. lxc (or incus) console --show-log shows its last messages.
+            but its services are interrupted. lxc (or incus) console --show-log shows its messages since the last start. For a
+            virtual machine on LXD, use info instead of console.
           runbook_url: /runbooks/InstanceRestartLoop.md
           dashboard_url: /d/rackwatch-instances
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceRestartLoop', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceRestartLoop', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period-3
+          end_reason: *lxd-end_reason-3
 
+      # Fires when: A container uses at least 90 % of `limits.processes`.
+      # Delay: 7m. Key: InstanceProcessesExhausted.for
+      # Threshold: 0.9, applied by rackwatch. Key: InstanceProcessesExhausted
       - alert: InstanceProcessesExhausted
         expr: lxd:rackwatch_alert:merged{alertname="InstanceProcessesExhausted"}
         for: 7m # without the metrics, the state of an instance is read every five minutes
@@ -707,14 +752,16 @@ groups:
           runbook_url: /runbooks/InstanceProcessesExhausted.md
           dashboard_url: /d/rackwatch-instances
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceProcessesExhausted', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceProcessesExhausted', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period-3
+          end_reason: *lxd-end_reason-3
 
+      # Fires when: A member uses more than 95 % of its memory, not counting the page cache and the cache of ZFS above
+      #   its minimum.
+      # Delay: 10m. Key: MemberMemoryFull.for
+      # Threshold: 0.95, applied by rackwatch. Key: MemberMemoryFull
       - alert: MemberMemoryFull
         expr: lxd:rackwatch_alert:merged{alertname="MemberMemoryFull"}
         for: 10m # an evacuation causes a peak
@@ -730,14 +777,15 @@ groups:
           runbook_url: /runbooks/MemberMemoryFull.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "22308" # Memory by member
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='MemberMemoryFull', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='MemberMemoryFull', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period
+          end_reason: *lxd-end_reason
 
+      # Fires when: The clock of a member differs by more than 3 s from the median of all members.
+      # Delay: 5m. Key: MemberClockOff.for
+      # Threshold: 3, applied by rackwatch. Key: MemberClockOff
       - alert: MemberClockOff
         expr: lxd:rackwatch_alert:merged{alertname="MemberClockOff"}
         for: 5m # a host contacts its time servers after a boot
@@ -754,14 +802,16 @@ groups:
           runbook_url: /runbooks/MemberClockOff.md
           dashboard_url: /d/rackwatch-maintenance
           dashboard_panel: "89763" # Versions and clocks
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='MemberClockOff', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='MemberClockOff', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period
+          end_reason: *lxd-end_reason
 
+      # Fires when: Among members with the same architecture, the number of different combinations of LXD or Incus
+      #   version, kernel and operating system exceeds 1.
+      # Delay: 2d. Key: MemberVersionsDiffer.for
+      # Threshold: 1. Key: MemberVersionsDiffer
       # Only compares members with the same architecture, because others have other kernels. Uses one architecture
       # per member, because two rackwatch replicas may report different labels. Aggregated over members, to count
       # the different versions.
@@ -784,10 +834,15 @@ groups:
           runbook_url: /runbooks/MemberVersionsDiffer.md
           dashboard_url: /d/rackwatch-maintenance
           dashboard_panel: "89763" # Versions and clocks
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
 
+      # Fires when: A certificate expires within 30 days, or within 14 days if the server renews it by ACME, or 8.5 days
+      #   if MicroOVN renews it.
+      # Delay: 1h. Key: CertificateExpiring.for
+      # Threshold: 30, applied by rackwatch. Key: CertificateExpiring
+      # Threshold: 14, applied by rackwatch. Key: CertificateExpiring.acme
       - alert: CertificateExpiring
         expr: lxd:rackwatch_alert:merged{alertname="CertificateExpiring"}
         for: 1h # not urgent after years of validity
@@ -803,14 +858,17 @@ groups:
           runbook_url: /runbooks/CertificateExpiring.md
           dashboard_url: /d/rackwatch-maintenance
           dashboard_panel: "50871" # Certificates
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='CertificateExpiring', cluster=%q, kind=%q, name=%q, fingerprint=%q}" $labels.cluster $labels.kind $labels.name $labels.fingerprint | query -}}
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: &lxd-fault_period-5 >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert=%q, cluster=%q, kind=%q, name=%q, fingerprint=%q}" $labels.alertname $labels.cluster $labels.kind $labels.name $labels.fingerprint | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='CertificateExpiring', cluster=%q, kind=%q, name=%q, fingerprint=%q}\" $labels.cluster $labels.kind $labels.name $labels.fingerprint | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &lxd-end_reason-5 '{{ with printf "lxd:rackwatch_alert:ended{alert=%q, cluster=%q, kind=%q, name=%q, fingerprint=%q}" $labels.alertname $labels.cluster $labels.kind $labels.name $labels.fingerprint | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: The certificate of the cluster, a member, an OVN database server or rackwatch expires within 7 days.
+      # Delay: 10m. Key: CertificateExpiresSoon.for
+      # Threshold: 7, applied by rackwatch. Key: CertificateExpiresSoon
       - alert: CertificateExpiresSoon
         expr: lxd:rackwatch_alert:merged{alertname="CertificateExpiresSoon"}
         for: 10m # time to correct a wrong clock on the host of rackwatch
@@ -827,14 +885,16 @@ groups:
           runbook_url: /runbooks/CertificateExpiresSoon.md
           dashboard_url: /d/rackwatch-maintenance
           dashboard_panel: "50871" # Certificates
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='CertificateExpiresSoon', cluster=%q, kind=%q, name=%q, fingerprint=%q}" $labels.cluster $labels.kind $labels.name $labels.fingerprint | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='CertificateExpiresSoon', cluster=%q, kind=%q, name=%q, fingerprint=%q}\" $labels.cluster $labels.kind $labels.name $labels.fingerprint | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period-5
+          end_reason: *lxd-end_reason-5
 
+      # Fires when: An LXD or Incus operation, such as a copy, backup, deletion or move, has been running for more than 6
+      #   hours, or the start or restart of an instance for more than five minutes.
+      # Delay: none. Key: OperationHangs.for
+      # Threshold: 6, applied by rackwatch. Key: OperationHangs
       - alert: OperationHangs
         expr: lxd:rackwatch_alert:merged{alertname="OperationHangs"}
         keep_firing_for: 3m
@@ -846,18 +906,20 @@ groups:
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The operation "{{ $labels.description }}" on {{ $labels.member }} has been running for
             {{ $value | humanizeDuration }}. It blocks other operations on the same instance or volume, such as a stop or a
-            snapshot. lxc (or incus) operation list shows it.
+            snapshot. lxc (or incus) operation list --all-projects shows it. On LXD 5.0.2, leave out --all-projects.
           runbook_url: /runbooks/OperationHangs.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "13108" # Operations in progress
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='OperationHangs', cluster=%q, member=%q, description=%q}" $labels.cluster $labels.member $labels.description | query -}}
+            {{ with printf "rackwatch_scrapes:lxd_period{alert=%q, cluster=%q, member=%q, description=%q}" $labels.alertname $labels.cluster $labels.member $labels.description | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='OperationHangs', cluster=%q, member=%q, description=%q}\" $labels.cluster $labels.member $labels.description | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "lxd:rackwatch_alert:ended{alert=%q, cluster=%q, member=%q, description=%q}" $labels.alertname $labels.cluster $labels.member $labels.description | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: LXD or Incus reports a warning that no maintenance explains.
+      # Delay: 15m. Key: ServerWarningActive.for
       - alert: ServerWarningActive
         expr: lxd:rackwatch_alert:merged{alertname="ServerWarningActive"}
         for: 15m # LXD resolves many of its warnings itself
@@ -873,14 +935,18 @@ groups:
           runbook_url: /runbooks/ServerWarningActive.md
           dashboard_url: /d/rackwatch-maintenance
           dashboard_panel: "40740" # Server warnings
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='ServerWarningActive', cluster=%q, member=%q, warning=%q}" $labels.cluster $labels.member $labels.warning | query -}}
+            {{ with printf "rackwatch_scrapes:lxd_period{alert=%q, cluster=%q, member=%q, warning=%q}" $labels.alertname $labels.cluster $labels.member $labels.warning | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='ServerWarningActive', cluster=%q, member=%q, warning=%q}\" $labels.cluster $labels.member $labels.warning | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "lxd:rackwatch_alert:ended{alert=%q, cluster=%q, member=%q, warning=%q}" $labels.alertname $labels.cluster $labels.member $labels.warning | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: Automatic image updates are enabled, but LXD or Incus has stored no new image in a project for 45
+      #   days.
+      # Delay: none. Key: ImagesNotUpdated.for
+      # Threshold: 45, applied by rackwatch. Key: ImagesNotUpdated
       - alert: ImagesNotUpdated
         expr: lxd:rackwatch_alert:merged{alertname="ImagesNotUpdated"}
         keep_firing_for: 3m
@@ -891,19 +957,22 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ImagesNotUpdated', cluster=%q, project=%q})" $labels.cluster $labels.project | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The server searches for new images every few hours, but has stored none for {{ $value | humanizeDuration }}. New
-            instances start with old packages and their vulnerabilities. Check in the log whether the server reaches the image
-            server: journalctl -u snap.lxd.daemon (or incus).
+            instances start with old packages and their vulnerabilities. Check in the log of LXD or Incus whether it reaches
+            the image server.
           runbook_url: /runbooks/ImagesNotUpdated.md
           dashboard_url: /d/rackwatch-instances
           dashboard_panel: "92477" # Newest image by project
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='ImagesNotUpdated', cluster=%q, project=%q}" $labels.cluster $labels.project | query -}}
+            {{ with printf "rackwatch_scrapes:lxd_period{alert=%q, cluster=%q, project=%q}" $labels.alertname $labels.cluster $labels.project | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='ImagesNotUpdated', cluster=%q, project=%q}\" $labels.cluster $labels.project | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "lxd:rackwatch_alert:ended{alert=%q, cluster=%q, project=%q}" $labels.alertname $labels.cluster $labels.project | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A project uses more than 90 % of one of its limits.
+      # Delay: 30m. Key: ProjectQuotaNear.for
+      # Threshold: 0.9, applied by rackwatch. Key: ProjectQuotaNear
       - alert: ProjectQuotaNear
         expr: lxd:rackwatch_alert:merged{alertname="ProjectQuotaNear"}
         for: 30m # builds and migrations temporarily need space
@@ -919,14 +988,17 @@ groups:
           runbook_url: /runbooks/ProjectQuotaNear.md
           dashboard_url: /d/rackwatch-instances
           dashboard_panel: "66827" # Limits of the projects
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='ProjectQuotaNear', cluster=%q, project=%q, resource=%q}" $labels.cluster $labels.project $labels.resource | query -}}
+            {{ with printf "rackwatch_scrapes:lxd_period{alert=%q, cluster=%q, project=%q, resource=%q}" $labels.alertname $labels.cluster $labels.project $labels.resource | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='ProjectQuotaNear', cluster=%q, project=%q, resource=%q}\" $labels.cluster $labels.project $labels.resource | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "lxd:rackwatch_alert:ended{alert=%q, cluster=%q, project=%q, resource=%q}" $labels.alertname $labels.cluster $labels.project $labels.resource | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: An instance or custom volume has a snapshot schedule (`snapshots.schedule`), but the last two
+      #   scheduled snapshots were not created.
+      # Delay: 1h. Key: SnapshotOverdue.for
       - alert: SnapshotOverdue
         expr: lxd:rackwatch_alert:merged{alertname="SnapshotOverdue"}
         for: 1h # the server creates its snapshots one after the other
@@ -943,14 +1015,17 @@ groups:
           runbook_url: /runbooks/SnapshotOverdue.md
           dashboard_url: /d/rackwatch-instances
           dashboard_panel: "95012" # Snapshots by schedule
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='SnapshotOverdue', cluster=%q, project=%q, name=%q, pool=%q, volume=%q}" $labels.cluster $labels.project $labels.name $labels.pool $labels.volume | query -}}
+            {{ with printf "rackwatch_scrapes:lxd_period{alert=%q, cluster=%q, project=%q, name=%q, pool=%q, volume=%q}" $labels.alertname $labels.cluster $labels.project $labels.name $labels.pool $labels.volume | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='SnapshotOverdue', cluster=%q, project=%q, name=%q, pool=%q, volume=%q}\" $labels.cluster $labels.project $labels.name $labels.pool $labels.volume | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "lxd:rackwatch_alert:ended{alert=%q, cluster=%q, project=%q, name=%q, pool=%q, volume=%q}" $labels.alertname $labels.cluster $labels.project $labels.name $labels.pool $labels.volume | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A file system of an instance, or a disk device with a quota, is more than 90 % full.
+      # Delay: 30m. Key: InstanceDiskNearlyFull.for
+      # Threshold: 0.9, applied by rackwatch. Key: InstanceDiskNearlyFull
       - alert: InstanceDiskNearlyFull
         expr: lxd:rackwatch_alert:merged{alertname="InstanceDiskNearlyFull"}
         for: 30m # a build or a database dump temporarily needs space
@@ -967,14 +1042,14 @@ groups:
           runbook_url: /runbooks/InstanceDiskNearlyFull.md
           dashboard_url: /d/rackwatch-instance
           dashboard_panel: "66429" # File systems
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='InstanceDiskNearlyFull', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='InstanceDiskNearlyFull', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period-4
+          end_reason: *lxd-end_reason-4
 
+      # Fires when: A managed network could not be started, or does not exist on all members.
+      # Delay: 10m. Key: NetworkUnavailable.for
       - alert: NetworkUnavailable
         expr: lxd:rackwatch_alert:merged{alertname="NetworkUnavailable"}
         for: 10m # the server tries again every minute, and OVN may need to elect a leader first
@@ -985,20 +1060,23 @@ groups:
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='NetworkUnavailable', cluster=%q, project=%q, network=%q, member=%q})" $labels.cluster $labels.project $labels.network $labels.member | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            The server has not been able to start network {{ $labels.network }}{{ with $labels.project }}{{ if ne . "default" }} in project {{ . }}{{ end }}{{ end }} for ten minutes,
-            or its creation is incomplete. Its instances start without a network, or not at all. Run lxc (or incus) network
-            show {{ $labels.network }}{{ with $labels.project }}{{ if ne . "default" }} --project {{ . }}{{ end }}{{ end }}, and read the log of the server.
+            The server has not been able to start network {{ $labels.network }}{{ with $labels.project }}{{ if ne . "default" }} in project {{ . }}{{ end }}{{ end }} for ten minutes, or its creation is
+            incomplete. Its instances start without a network, or not at all. Look for the reason in lxc (or incus) warning
+            list, and in the log of the server.
           runbook_url: /runbooks/NetworkUnavailable.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "19541" # Path to the internet
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='NetworkUnavailable', cluster=%q, project=%q, network=%q, member=%q}" $labels.cluster $labels.project $labels.network $labels.member | query -}}
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: &lxd-fault_period-6 >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert=%q, cluster=%q, project=%q, network=%q, member=%q}" $labels.alertname $labels.cluster $labels.project $labels.network $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='NetworkUnavailable', cluster=%q, project=%q, network=%q, member=%q}\" $labels.cluster $labels.project $labels.network $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &lxd-end_reason-6 '{{ with printf "lxd:rackwatch_alert:ended{alert=%q, cluster=%q, project=%q, network=%q, member=%q}" $labels.alertname $labels.cluster $labels.project $labels.network $labels.member | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: Less than 5 % of the IPv4 addresses of a network are free.
+      # Delay: 15m. Key: NetworkAddressesFew.for
+      # Threshold: 0.05, applied by rackwatch. Key: NetworkAddressesFew
       - alert: NetworkAddressesFew
         expr: lxd:rackwatch_alert:merged{alertname="NetworkAddressesFew"}
         for: 15m # CI jobs temporarily create many instances
@@ -1015,14 +1093,14 @@ groups:
           runbook_url: /runbooks/NetworkAddressesFew.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "61773" # Networks
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='NetworkAddressesFew', cluster=%q, project=%q, network=%q, member=%q}" $labels.cluster $labels.project $labels.network $labels.member | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='NetworkAddressesFew', cluster=%q, project=%q, network=%q, member=%q}\" $labels.cluster $labels.project $labels.network $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period-6
+          end_reason: *lxd-end_reason-6
 
+      # Fires when: A peering between two OVN networks only exists on one side.
+      # Delay: 1h. Key: NetworkPeerDown.for
       - alert: NetworkPeerDown
         expr: lxd:rackwatch_alert:merged{alertname="NetworkPeerDown"}
         for: 1h # both peers are created manually, possibly by different people
@@ -1039,14 +1117,16 @@ groups:
           runbook_url: /runbooks/NetworkPeerDown.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "19541" # Path to the internet
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='NetworkPeerDown', cluster=%q, project=%q, network=%q, peer=%q}" $labels.cluster $labels.project $labels.network $labels.peer | query -}}
+            {{ with printf "rackwatch_scrapes:lxd_period{alert=%q, cluster=%q, project=%q, network=%q, peer=%q}" $labels.alertname $labels.cluster $labels.project $labels.network $labels.peer | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='NetworkPeerDown', cluster=%q, project=%q, network=%q, peer=%q}\" $labels.cluster $labels.project $labels.network $labels.peer | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "lxd:rackwatch_alert:ended{alert=%q, cluster=%q, project=%q, network=%q, peer=%q}" $labels.alertname $labels.cluster $labels.project $labels.network $labels.peer | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A network link of a member has no carrier.
+      # Delay: 2m. Key: LinkDown.for
       - alert: LinkDown
         expr: lxd:rackwatch_alert:merged{alertname="LinkDown"}
         for: 2m # spanning tree and LACP take up to a minute
@@ -1062,14 +1142,16 @@ groups:
           runbook_url: /runbooks/LinkDown.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "40867" # Links by member
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='LinkDown', cluster=%q, member=%q, device=%q}" $labels.cluster $labels.member $labels.device | query -}}
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: &lxd-fault_period-7 >-
+            {{ with printf "rackwatch_scrapes:lxd_period{alert=%q, cluster=%q, member=%q, device=%q}" $labels.alertname $labels.cluster $labels.member $labels.device | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='LinkDown', cluster=%q, member=%q, device=%q}\" $labels.cluster $labels.member $labels.device | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &lxd-end_reason-7 '{{ with printf "lxd:rackwatch_alert:ended{alert=%q, cluster=%q, member=%q, device=%q}" $labels.alertname $labels.cluster $labels.member $labels.device | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A direct link between two members has no carrier, although both are online.
+      # Delay: 2m. Key: MeshLinkDown.for
       - alert: MeshLinkDown
         expr: lxd:rackwatch_alert:merged{alertname="MeshLinkDown"}
         for: 2m # LACP takes up to a minute
@@ -1085,14 +1167,14 @@ groups:
           runbook_url: /runbooks/MeshLinkDown.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "40867" # Links by member
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='MeshLinkDown', cluster=%q, member=%q, device=%q}" $labels.cluster $labels.member $labels.device | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='MeshLinkDown', cluster=%q, member=%q, device=%q}\" $labels.cluster $labels.member $labels.device | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period-7
+          end_reason: *lxd-end_reason-7
 
+      # Fires when: A port of a bond has no link.
+      # Delay: 2m. Key: BondLegLost.for
       - alert: BondLegLost
         expr: lxd:rackwatch_alert:merged{alertname="BondLegLost"}
         for: 2m # LACP takes up to a minute
@@ -1108,14 +1190,14 @@ groups:
           runbook_url: /runbooks/BondLegLost.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "40867" # Links by member
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='BondLegLost', cluster=%q, member=%q, device=%q}" $labels.cluster $labels.member $labels.device | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='BondLegLost', cluster=%q, member=%q, device=%q}\" $labels.cluster $labels.member $labels.device | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period-7
+          end_reason: *lxd-end_reason-7
 
+      # Fires when: A port of a bond between two members has no link, and both members are online.
+      # Delay: 2m. Key: MeshBondLegLost.for
       - alert: MeshBondLegLost
         expr: lxd:rackwatch_alert:merged{alertname="MeshBondLegLost"}
         for: 2m # LACP takes up to a minute
@@ -1131,14 +1213,15 @@ groups:
           runbook_url: /runbooks/MeshBondLegLost.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "40867" # Links by member
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='MeshBondLegLost', cluster=%q, member=%q, device=%q}" $labels.cluster $labels.member $labels.device | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='MeshBondLegLost', cluster=%q, member=%q, device=%q}\" $labels.cluster $labels.member $labels.device | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period-7
+          end_reason: *lxd-end_reason-7
 
+      # Fires when: A network link uses more than 80 % of its speed in one direction.
+      # Delay: 15m. Key: LinkBusy.for
+      # Threshold: 0.8. Key: LinkBusy
       # Above 0.8, queues and latency grow, and the average hides peaks that are already too high.
       - alert: LinkBusy
         expr: rackwatch_scrapes:link_utilization > 0.8
@@ -1153,10 +1236,12 @@ groups:
           runbook_url: /runbooks/LinkBusy.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "12045" # Busiest links
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
 
+      # Fires when: A network forward or load balancer has a target address that no instance of its network has.
+      # Delay: 7m. Key: ForwardTargetMissing.for
       - alert: ForwardTargetMissing
         expr: lxd:rackwatch_alert:merged{alertname="ForwardTargetMissing"}
         for: 7m # the addresses of an instance are read every five minutes
@@ -1173,13 +1258,11 @@ groups:
           runbook_url: /runbooks/ForwardTargetMissing.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + lxd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:lxd_period{alert='ForwardTargetMissing', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"lxd:rackwatch_alert:ended{alert='ForwardTargetMissing', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *lxd-verdict
+          last_seen: *lxd-last_seen
+          last_seen_local: *lxd-last_seen_local
+          fault_period: *lxd-fault_period-3
+          end_reason: *lxd-end_reason-3
   - name: traffic
     rules:
       - record: role:link_receive_bytes:rate5m

@@ -1,7 +1,8 @@
-# Generated from src/checks and src/rules by `npm run rules`.
-#
-# NSD, from its control channel. dns.yml has the alerts about its responses.
+# Generated from src/checks, src/rules and the runbooks by `npm run rules`.
+# The comment above each alert says when it fires. "Key" is the key under `limits:` in rackwatch.yaml. The thresholds that
+# rackwatch applies are not part of the rules: if you change one later, its comment keeps the old value.
 groups:
+  # NSD, from its control channel. dns.yml has the alerts about its responses.
   - name: nsd
     rules:
       # What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, its series
@@ -32,7 +33,7 @@ groups:
           ) unless on (cluster, alertname, name, project, thing, zone) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (nsd:rackwatch_alert:held)
           or last_over_time(nsd:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, name, project, thing, zone) nsd:rackwatch_alert:closing == 1 and on (cluster, alertname, name, project, thing, zone, explained) ALERTS{alertstate="firing"}
-      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in alerts/README.md.
       - record: nsd:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) nsd:rackwatch_utc_offset_seconds:last and on (cluster) up
       # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
@@ -43,7 +44,7 @@ groups:
           or on (cluster, alert) rackwatch_scrapes:nsd_period and on (cluster, alert) (nsd:rackwatch_alert:held or nsd:rackwatch_alert:ended)
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
-      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in alerts/README.md.
       - record: nsd:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: nsd:rackwatch_scrapes:down
@@ -59,6 +60,8 @@ groups:
           (rackwatch_alert_explained_info{rule_file="nsd"}
           or nsd:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
+      # Fires when: NSD does not answer on its control channel, although its instance runs.
+      # Delay: 2m. Key: NsdDown.for
       - alert: NsdDown
         expr: nsd:rackwatch_alert:merged{alertname="NsdDown"}
         for: 2m # longer than a restart, or the start of a container that was moved
@@ -75,21 +78,25 @@ groups:
           runbook_url: /runbooks/NsdDown.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "60459" # Servers
-          # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
-          verdict: &verdict >-
+          # The state of the alert's cluster and its causes, as on the overview. Notifications start with this text.
+          verdict: &nsd-verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
             {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + nsd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          # The last minute in which the condition was true, in UTC.
+          last_seen: &nsd-last_seen '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          # The same in the time zone of rackwatch.
+          last_seen_local: &nsd-last_seen_local '{{ range printf "time() + nsd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:nsd_period{alert='NsdDown', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with printf "rackwatch_scrapes:nsd_period{alert=%q, cluster=%q, project=%q, name=%q}" $labels.alertname $labels.cluster $labels.project $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"nsd:rackwatch_alert:ended{alert='NsdDown', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "nsd:rackwatch_alert:ended{alert=%q, cluster=%q, project=%q, name=%q}" $labels.alertname $labels.cluster $labels.project $labels.name | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: NSD rejects a catalog zone as invalid.
+      # Delay: 10m. Key: NsdCatalogInvalid.for
       - alert: NsdCatalogInvalid
         expr: nsd:rackwatch_alert:merged{alertname="NsdCatalogInvalid"}
         for: 10m # the next version of the catalog may be valid
@@ -105,14 +112,17 @@ groups:
           runbook_url: /runbooks/NsdCatalogInvalid.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + nsd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *nsd-verdict
+          last_seen: *nsd-last_seen
+          last_seen_local: *nsd-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:nsd_period{alert='NsdCatalogInvalid', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+            {{ with printf "rackwatch_scrapes:nsd_period{alert=%q, cluster=%q, thing=%q}" $labels.alertname $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"nsd:rackwatch_alert:ended{alert='NsdCatalogInvalid', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "nsd:rackwatch_alert:ended{alert=%q, cluster=%q, thing=%q}" $labels.alertname $labels.cluster $labels.thing | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A zone has expired, because NSD has not reached its primary for as long as the expiry time in the SOA
+      #   record.
+      # Delay: 2m. Key: NsdZoneExpired.for
       - alert: NsdZoneExpired
         expr: nsd:rackwatch_alert:merged{alertname="NsdZoneExpired"}
         for: 2m # short, because NSD has already failed to refresh the zone for days
@@ -129,14 +139,16 @@ groups:
           runbook_url: /runbooks/NsdZoneExpired.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "62140" # Zones
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + nsd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *nsd-verdict
+          last_seen: *nsd-last_seen
+          last_seen_local: *nsd-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:nsd_period{alert='NsdZoneExpired', cluster=%q, project=%q, name=%q, zone=%q}" $labels.cluster $labels.project $labels.name $labels.zone | query -}}
+            {{ with printf "rackwatch_scrapes:nsd_period{alert=%q, cluster=%q, project=%q, name=%q, zone=%q}" $labels.alertname $labels.cluster $labels.project $labels.name $labels.zone | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"nsd:rackwatch_alert:ended{alert='NsdZoneExpired', cluster=%q, project=%q, name=%q, zone=%q}\" $labels.cluster $labels.project $labels.name $labels.zone | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "nsd:rackwatch_alert:ended{alert=%q, cluster=%q, project=%q, name=%q, zone=%q}" $labels.alertname $labels.cluster $labels.project $labels.name $labels.zone | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: NSD cannot reach the primary of a zone to refresh it.
+      # Delay: 1h. Key: NsdZoneNotRefreshed.for
       - alert: NsdZoneNotRefreshed
         expr: >-
           ((rackwatch_scrapes:nsd_zone_state{state="refreshing"} == 1)
@@ -159,6 +171,6 @@ groups:
           runbook_url: /runbooks/NsdZoneNotRefreshed.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "62140" # Zones
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + nsd:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *nsd-verdict
+          last_seen: *nsd-last_seen
+          last_seen_local: *nsd-last_seen_local

@@ -1,7 +1,8 @@
-# Generated from src/checks and src/rules by `npm run rules`.
-#
-# OVN: its databases, ovn-northd, gateways, chassis and ports.
+# Generated from src/checks, src/rules and the runbooks by `npm run rules`.
+# The comment above each alert says when it fires. "Key" is the key under `limits:` in rackwatch.yaml. The thresholds that
+# rackwatch applies are not part of the rules: if you change one later, its comment keeps the old value.
 groups:
+  # OVN: its databases, ovn-northd, gateways, chassis and ports.
   - name: ovn
     rules:
       # What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, its series
@@ -32,7 +33,7 @@ groups:
           ) unless on (cluster, alertname, backend, db, device, member, name, network, peer, project, protocol, server, thing, vip) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (ovn:rackwatch_alert:held)
           or last_over_time(ovn:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, backend, db, device, member, name, network, peer, project, protocol, server, thing, vip) ovn:rackwatch_alert:closing == 1 and on (cluster, alertname, backend, db, device, member, name, network, peer, project, protocol, server, thing, vip, explained) ALERTS{alertstate="firing"}
-      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in alerts/README.md.
       - record: ovn:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) ovn:rackwatch_utc_offset_seconds:last and on (cluster) up
       # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
@@ -43,7 +44,7 @@ groups:
           or on (cluster, alert) rackwatch_scrapes:ovn_period and on (cluster, alert) (ovn:rackwatch_alert:held or ovn:rackwatch_alert:ended)
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
-      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in alerts/README.md.
       - record: ovn:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: ovn:rackwatch_scrapes:down
@@ -69,6 +70,8 @@ groups:
           (rackwatch_alert_explained_info{rule_file="ovn"}
           or ovn:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
+      # Fires when: The gateway of an OVN network is not bound to any chassis.
+      # Delay: 2m. Key: OvnGatewayUnbound.for
       - alert: OvnGatewayUnbound
         expr: ovn:rackwatch_alert:merged{alertname="OvnGatewayUnbound"}
         for: 2m # a failover takes seconds with BFD, or up to a minute without
@@ -80,25 +83,30 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnGatewayUnbound', cluster=%q, network=%q})" $labels.cluster $labels.network | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The gateway of {{ range printf "topk(1, ovn_network_info{cluster=%q, network=%q, project!=''})" $labels.cluster $labels.network | query }}{{ if ne .Labels.project "default" }}{{ .Labels.project }}/{{ end }}{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }} has had no chassis for two minutes. Its instances have no external connection in either
-            direction. Run ovn-sbctl show, then systemctl status ovn-controller on the members that can have the gateway.
+            direction. Run ovn-sbctl show, then check that ovn-controller runs on the members that can have the gateway.
           runbook_url: /runbooks/OvnGatewayUnbound.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "61773" # Networks
-          # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
-          verdict: &verdict >-
+          # The state of the alert's cluster and its causes, as on the overview. Notifications start with this text.
+          verdict: &ovn-verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
             {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          # The last minute in which the condition was true, in UTC.
+          last_seen: &ovn-last_seen '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          # The same in the time zone of rackwatch.
+          last_seen_local: &ovn-last_seen_local '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnGatewayUnbound', cluster=%q, network=%q}" $labels.cluster $labels.network | query -}}
+            {{ with printf "rackwatch_scrapes:ovn_period{alert=%q, cluster=%q, network=%q}" $labels.alertname $labels.cluster $labels.network | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnGatewayUnbound', cluster=%q, network=%q}\" $labels.cluster $labels.network | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "ovn:rackwatch_alert:ended{alert=%q, cluster=%q, network=%q}" $labels.alertname $labels.cluster $labels.network | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: The gateway of an OVN network is not on its preferred chassis, which is the one with the highest
+      #   priority.
+      # Delay: 1h. Key: OvnGatewayNotPreferred.for
       - alert: OvnGatewayNotPreferred
         expr: >-
           (rackwatch_scrapes:ovn_gateway_on_preferred_chassis == 0) * on (cluster, network) group_left (absent) rackwatch_scrapes:ovn_absent_gateway
@@ -114,10 +122,13 @@ groups:
           runbook_url: /runbooks/OvnGatewayNotPreferred.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "61773" # Networks
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
 
+      # Fires when: The gateway of an OVN network has moved between chassis more than 6 times within half an hour.
+      # Delay: 1m. Key: OvnGatewayMoving.for
+      # Threshold: 6. Key: OvnGatewayMoving
       # A reboot moves a gateway twice: to another chassis and back.
       - alert: OvnGatewayMoving
         expr: rackwatch_scrapes:ovn_gateway_moves_increase30m > 6
@@ -132,10 +143,12 @@ groups:
           runbook_url: /runbooks/OvnGatewayMoving.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "24555" # Gateway moves
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
 
+      # Fires when: An OVN logical router cannot reach one of its next hops: the BFD session with it is down.
+      # Delay: 5m. Key: OvnNextHopDown.for
       - alert: OvnNextHopDown
         expr: ovn:rackwatch_alert:merged{alertname="OvnNextHopDown"}
         for: 5m # a router that restarts
@@ -151,14 +164,19 @@ groups:
           runbook_url: /runbooks/OvnNextHopDown.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnNextHopDown', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
+          # When the fault began and ended.
+          fault_period: &ovn-fault_period >-
+            {{ with printf "rackwatch_scrapes:ovn_period{alert=%q, cluster=%q, thing=%q}" $labels.alertname $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnNextHopDown', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          # Why the alert has ended, for its closing message.
+          end_reason: &ovn-end_reason '{{ with printf "ovn:rackwatch_alert:ended{alert=%q, cluster=%q, thing=%q}" $labels.alertname $labels.cluster $labels.thing | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: An OVN network has no external access, because no port of the uplink bridge has a link on the member
+      #   that hosts its gateway.
+      # Delay: 2m. Key: OvnUplinkDown.for
       - alert: OvnUplinkDown
         expr: ovn:rackwatch_alert:merged{alertname="OvnUplinkDown"}
         for: 2m # a switch that restarts a port
@@ -174,14 +192,14 @@ groups:
           runbook_url: /runbooks/OvnUplinkDown.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnUplinkDown', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnUplinkDown', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
+          fault_period: *ovn-fault_period
+          end_reason: *ovn-end_reason
 
+      # Fires when: OVN sends the traffic of an instance to a member on which the instance does not run.
+      # Delay: 5m. Key: OvnPortMisplaced.for
       - alert: OvnPortMisplaced
         expr: ovn:rackwatch_alert:merged{alertname="OvnPortMisplaced"}
         for: 5m # a live migration temporarily binds the port on both members
@@ -198,14 +216,16 @@ groups:
           runbook_url: /runbooks/OvnPortMisplaced.md
           dashboard_url: /d/rackwatch-instance
           dashboard_panel: "95417" # Ports
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnPortMisplaced', cluster=%q, project=%q, name=%q, device=%q}" $labels.cluster $labels.project $labels.name $labels.device | query -}}
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
+          fault_period: &ovn-fault_period-2 >-
+            {{ with printf "rackwatch_scrapes:ovn_period{alert=%q, cluster=%q, project=%q, name=%q, device=%q}" $labels.alertname $labels.cluster $labels.project $labels.name $labels.device | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnPortMisplaced', cluster=%q, project=%q, name=%q, device=%q}\" $labels.cluster $labels.project $labels.name $labels.device | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &ovn-end_reason-2 '{{ with printf "ovn:rackwatch_alert:ended{alert=%q, cluster=%q, project=%q, name=%q, device=%q}" $labels.alertname $labels.cluster $labels.project $labels.name $labels.device | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A port of a running instance is down in OVN.
+      # Delay: 5m. Key: OvnPortDown.for
       - alert: OvnPortDown
         expr: ovn:rackwatch_alert:merged{alertname="OvnPortDown"}
         for: 5m # a port is up within seconds after an instance has started or moved
@@ -217,18 +237,18 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnPortDown', cluster=%q, project=%q, name=%q, device=%q})" $labels.cluster $labels.project $labels.name $labels.device | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             {{ $labels.name }} runs, but its port {{ $labels.device }} on network {{ $labels.network }} has been down for
-            five minutes. Run systemctl status ovn-controller and ovs-vsctl show on {{ $labels.member }}.
+            five minutes. On {{ $labels.member }}, check that ovn-controller runs, and run ovs-vsctl show.
           runbook_url: /runbooks/OvnPortDown.md
           dashboard_url: /d/rackwatch-instance
           dashboard_panel: "95417" # Ports
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnPortDown', cluster=%q, project=%q, name=%q, device=%q}" $labels.cluster $labels.project $labels.name $labels.device | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnPortDown', cluster=%q, project=%q, name=%q, device=%q}\" $labels.cluster $labels.project $labels.name $labels.device | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
+          fault_period: *ovn-fault_period-2
+          end_reason: *ovn-end_reason-2
 
+      # Fires when: An instance runs, but OVN has no port for one of its interfaces.
+      # Delay: 5m. Key: OvnPortMissing.for
       - alert: OvnPortMissing
         expr: ovn:rackwatch_alert:merged{alertname="OvnPortMissing"}
         for: 5m # a port exists within seconds after an instance has started
@@ -244,14 +264,14 @@ groups:
           runbook_url: /runbooks/OvnPortMissing.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnPortMissing', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnPortMissing', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
+          fault_period: *ovn-fault_period
+          end_reason: *ovn-end_reason
 
+      # Fires when: An OVN database server does not answer, although its member is online.
+      # Delay: 5m. Key: OvnDatabaseServerDown.for
       - alert: OvnDatabaseServerDown
         expr: ovn:rackwatch_alert:merged{alertname="OvnDatabaseServerDown"}
         for: 5m # a server reads its log for some seconds after a restart
@@ -263,18 +283,21 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnDatabaseServerDown', cluster=%q, db=%q, server=%q})" $labels.cluster $labels.db $labels.server | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The server {{ $labels.server }} of OVN's {{ $labels.db }} database has not responded for five minutes. The others
-            continue, but with three servers the next failure stops the database. Run systemctl status ovn-central there.
+            continue, but with three servers the next failure stops the database. Check that the ovsdb-server of this database
+            runs there.
           runbook_url: /runbooks/OvnDatabaseServerDown.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "72470" # Database servers
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnDatabaseServerDown', cluster=%q, db=%q, server=%q}" $labels.cluster $labels.db $labels.server | query -}}
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
+          fault_period: &ovn-fault_period-3 >-
+            {{ with printf "rackwatch_scrapes:ovn_period{alert=%q, cluster=%q, db=%q, server=%q}" $labels.alertname $labels.cluster $labels.db $labels.server | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnDatabaseServerDown', cluster=%q, db=%q, server=%q}\" $labels.cluster $labels.db $labels.server | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &ovn-end_reason-3 '{{ with printf "ovn:rackwatch_alert:ended{alert=%q, cluster=%q, db=%q, server=%q}" $labels.alertname $labels.cluster $labels.db $labels.server | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A server of an OVN database is online, but not connected to the majority of its cluster.
+      # Delay: 5m. Key: OvnDatabaseServerCutOff.for
       - alert: OvnDatabaseServerCutOff
         expr: ovn:rackwatch_alert:merged{alertname="OvnDatabaseServerCutOff"}
         for: 5m # a server that joins again first needs to catch up
@@ -290,14 +313,15 @@ groups:
           runbook_url: /runbooks/OvnDatabaseServerCutOff.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "72470" # Database servers
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnDatabaseServerCutOff', cluster=%q, db=%q, server=%q}" $labels.cluster $labels.db $labels.server | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnDatabaseServerCutOff', cluster=%q, db=%q, server=%q}\" $labels.cluster $labels.db $labels.server | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
+          fault_period: *ovn-fault_period-3
+          end_reason: *ovn-end_reason-3
 
+      # Fires when: The RAFT cluster of an OVN database lists a server with which it has no contact, and which still
+      #   counts towards the majority.
+      # Delay: 5m. Key: OvnDatabaseMemberDead.for
       - alert: OvnDatabaseMemberDead
         expr: ovn:rackwatch_alert:merged{alertname="OvnDatabaseMemberDead"}
         for: 5m # a server that restarts
@@ -314,14 +338,14 @@ groups:
           runbook_url: /runbooks/OvnDatabaseMemberDead.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnDatabaseMemberDead', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnDatabaseMemberDead', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
+          fault_period: *ovn-fault_period
+          end_reason: *ovn-end_reason
 
+      # Fires when: An OVN database has no quorum, because at most half of its servers are connected to each other.
+      # Delay: 1m. Key: OvnDatabaseNoQuorum.for
       - alert: OvnDatabaseNoQuorum
         expr: ovn:rackwatch_alert:merged{alertname="OvnDatabaseNoQuorum"}
         for: 1m # an election takes one to two election timers, which are seconds
@@ -337,14 +361,16 @@ groups:
           runbook_url: /runbooks/OvnDatabaseNoQuorum.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "72470" # Database servers
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnDatabaseNoQuorum', cluster=%q, db=%q}" $labels.cluster $labels.db | query -}}
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
+          fault_period: &ovn-fault_period-4 >-
+            {{ with printf "rackwatch_scrapes:ovn_period{alert=%q, cluster=%q, db=%q}" $labels.alertname $labels.cluster $labels.db | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnDatabaseNoQuorum', cluster=%q, db=%q}\" $labels.cluster $labels.db | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &ovn-end_reason-4 '{{ with printf "ovn:rackwatch_alert:ended{alert=%q, cluster=%q, db=%q}" $labels.alertname $labels.cluster $labels.db | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: An OVN database has no leader, and none of its servers is connected to a majority.
+      # Delay: 1m. Key: OvnDatabaseNoLeader.for
       - alert: OvnDatabaseNoLeader
         expr: ovn:rackwatch_alert:merged{alertname="OvnDatabaseNoLeader"}
         for: 1m # an election takes one to two election timers, which are seconds
@@ -360,14 +386,14 @@ groups:
           runbook_url: /runbooks/OvnDatabaseNoLeader.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "35025" # Leader
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnDatabaseNoLeader', cluster=%q, db=%q}" $labels.cluster $labels.db | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnDatabaseNoLeader', cluster=%q, db=%q}\" $labels.cluster $labels.db | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
+          fault_period: *ovn-fault_period-4
+          end_reason: *ovn-end_reason-4
 
+      # Fires when: The servers of an OVN database have different cluster ids, so there are two clusters.
+      # Delay: 5m. Key: OvnDatabaseSplit.for
       - alert: OvnDatabaseSplit
         expr: ovn:rackwatch_alert:merged{alertname="OvnDatabaseSplit"}
         for: 5m # a server that is being recreated temporarily has its own cluster
@@ -384,14 +410,14 @@ groups:
           runbook_url: /runbooks/OvnDatabaseSplit.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "72470" # Database servers
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnDatabaseSplit', cluster=%q, db=%q}" $labels.cluster $labels.db | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnDatabaseSplit', cluster=%q, db=%q}\" $labels.cluster $labels.db | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
+          fault_period: *ovn-fault_period-4
+          end_reason: *ovn-end_reason-4
 
+      # Fires when: Changes to OVN's northbound database do not reach the southbound database.
+      # Delay: 6m (1m in rackwatch, then 5m in the rule). Key: OvnNorthdStuck.for
       - alert: OvnNorthdStuck
         expr: ovn:rackwatch_alert:merged{alertname="OvnNorthdStuck"}
         for: 5m # northd takes seconds, even for a large change
@@ -403,18 +429,20 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnNorthdStuck', cluster=%q})" $labels.cluster | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             ovn-northd has been behind the northbound database for five minutes. New instances have no
-            network, and moved ones lose theirs. Run systemctl status ovn-northd on each member; one of them must be active.
+            network, and moved ones lose theirs. Check that ovn-northd runs on each member; one of them must be active.
           runbook_url: /runbooks/OvnNorthdStuck.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "84718" # Pending changes
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnNorthdStuck', cluster=%q}" $labels.cluster | query -}}
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
+          fault_period: &ovn-fault_period-5 >-
+            {{ with printf "rackwatch_scrapes:ovn_period{alert=%q, cluster=%q}" $labels.alertname $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnNorthdStuck', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &ovn-end_reason-5 '{{ with printf "ovn:rackwatch_alert:ended{alert=%q, cluster=%q}" $labels.alertname $labels.cluster | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: ovn-northd on the host of rackwatch cannot process changes.
+      # Delay: 5m. Key: OvnNorthdCutOff.for
       - alert: OvnNorthdCutOff
         expr: ovn:rackwatch_alert:merged{alertname="OvnNorthdCutOff"}
         for: 5m # an upgrade or a restart of the databases
@@ -431,14 +459,15 @@ groups:
           runbook_url: /runbooks/OvnNorthdCutOff.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnNorthdCutOff', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnNorthdCutOff', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
+          fault_period: *ovn-fault_period
+          end_reason: *ovn-end_reason
 
+      # Fires when: ovn-northd has restarted at least 4 times within 15 minutes.
+      # Delay: 1m. Key: OvnNorthdCrashing.for
+      # Threshold: 4, applied by rackwatch. Key: OvnNorthdCrashing
       - alert: OvnNorthdCrashing
         expr: ovn:rackwatch_alert:merged{alertname="OvnNorthdCrashing"}
         for: 1m # the count already delays the alert
@@ -450,19 +479,19 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnNorthdCrashing', cluster=%q})" $labels.cluster | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The ovn-northd on the host of rackwatch has started {{ $value }} times within 15 minutes. Network changes are
-            applied late, so instances may wait for their network. journalctl -u ovn-northd there shows the reason. Possible
+            applied late, so instances may wait for their network. Its log shows the reason. Possible
             causes are too little memory, or an invalid entry in a database, which stops all ovn-northd processes.
           runbook_url: /runbooks/OvnNorthdCrashing.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "99916" # Restarts, recomputations and flaps
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnNorthdCrashing', cluster=%q}" $labels.cluster | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnNorthdCrashing', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
+          fault_period: *ovn-fault_period-5
+          end_reason: *ovn-end_reason-5
 
+      # Fires when: BFD reports the tunnel between two members as down, although both members are online.
+      # Delay: 2m. Key: OvnTunnelDown.for
       - alert: OvnTunnelDown
         expr: ovn:rackwatch_alert:merged{alertname="OvnTunnelDown"}
         for: 2m # BFD takes seconds, and the failure of a member is detected by then
@@ -479,14 +508,17 @@ groups:
           runbook_url: /runbooks/OvnTunnelDown.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "10482" # Tunnels
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnTunnelDown', cluster=%q, member=%q, peer=%q}" $labels.cluster $labels.member $labels.peer | query -}}
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
+          fault_period: &ovn-fault_period-6 >-
+            {{ with printf "rackwatch_scrapes:ovn_period{alert=%q, cluster=%q, member=%q, peer=%q}" $labels.alertname $labels.cluster $labels.member $labels.peer | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnTunnelDown', cluster=%q, member=%q, peer=%q}\" $labels.cluster $labels.member $labels.peer | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &ovn-end_reason-6 '{{ with printf "ovn:rackwatch_alert:ended{alert=%q, cluster=%q, member=%q, peer=%q}" $labels.alertname $labels.cluster $labels.member $labels.peer | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: The tunnel between two members has changed its state more than 6 times within half an hour.
+      # Delay: 1m. Key: OvnTunnelFlapping.for
+      # Threshold: 6, applied by rackwatch. Key: OvnTunnelFlapping
       - alert: OvnTunnelFlapping
         expr: ovn:rackwatch_alert:merged{alertname="OvnTunnelFlapping"}
         for: 1m # the count already delays the alert
@@ -503,14 +535,14 @@ groups:
           runbook_url: /runbooks/OvnTunnelFlapping.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "99916" # Restarts, recomputations and flaps
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnTunnelFlapping', cluster=%q, member=%q, peer=%q}" $labels.cluster $labels.member $labels.peer | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnTunnelFlapping', cluster=%q, member=%q, peer=%q}\" $labels.cluster $labels.member $labels.peer | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
+          fault_period: *ovn-fault_period-6
+          end_reason: *ovn-end_reason-6
 
+      # Fires when: ovn-controller on a member has not applied the latest configuration.
+      # Delay: 5m15s (15s in rackwatch, then 5m in the rule). Key: OvnChassisBehind.for
       - alert: OvnChassisBehind
         expr: ovn:rackwatch_alert:merged{alertname="OvnChassisBehind"}
         for: 5m # a large change takes seconds
@@ -522,19 +554,21 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnChassisBehind', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The ovn-controller on {{ $labels.member }} has not confirmed the newest configuration for five minutes. Running
-            instances there are not affected, but new or moved ones have no network. Run systemctl status ovn-controller on
-            {{ $labels.member }}.
+            instances there are not affected, but new or moved ones have no network. Check that ovn-controller runs there, and
+            read its log.
           runbook_url: /runbooks/OvnChassisBehind.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "84718" # Pending changes
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnChassisBehind', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
+            {{ with printf "rackwatch_scrapes:ovn_period{alert=%q, cluster=%q, member=%q}" $labels.alertname $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnChassisBehind', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "ovn:rackwatch_alert:ended{alert=%q, cluster=%q, member=%q}" $labels.alertname $labels.cluster $labels.member | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: OVN still lists an old chassis of a host that has since registered a new one.
+      # Delay: 60m. Key: OvnChassisStale.for
       - alert: OvnChassisStale
         expr: ovn:rackwatch_alert:merged{alertname="OvnChassisStale"}
         for: 60m # the replacement of a host
@@ -550,14 +584,14 @@ groups:
           runbook_url: /runbooks/OvnChassisStale.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnChassisStale', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnChassisStale', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
+          fault_period: *ovn-fault_period
+          end_reason: *ovn-end_reason
 
+      # Fires when: Several members have the same system-id in Open vSwitch.
+      # Delay: 2m. Key: OvnSystemIdShared.for
       - alert: OvnSystemIdShared
         expr: ovn:rackwatch_alert:merged{alertname="OvnSystemIdShared"}
         for: 2m # a host that is replaced by its clone
@@ -573,14 +607,15 @@ groups:
           runbook_url: /runbooks/OvnSystemIdShared.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnSystemIdShared', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnSystemIdShared', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
+          fault_period: *ovn-fault_period
+          end_reason: *ovn-end_reason
 
+      # Fires when: ovn-controller on a member receives no changes, because it has no connection to the southbound
+      #   database, hangs, is not running, or waits for the version of ovn-northd.
+      # Delay: 5m. Key: OvnControllerCutOff.for
       - alert: OvnControllerCutOff
         expr: ovn:rackwatch_alert:merged{alertname="OvnControllerCutOff"}
         for: 5m # an upgrade or a restart of the database
@@ -593,18 +628,19 @@ groups:
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             It has no connection to the southbound database, hangs, is not running, or waits for the version of ovn-northd.
             Traffic on {{ $labels.member }} continues while its chassis exists. Instances that start or move there have no
-            network, and gateways do not move to it. journalctl -u ovn-controller on {{ $labels.member }} has the reason.
+            network, and gateways do not move to it. The log of ovn-controller on {{ $labels.member }} has the reason.
           runbook_url: /runbooks/OvnControllerCutOff.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnControllerCutOff', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnControllerCutOff', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
+          fault_period: *ovn-fault_period
+          end_reason: *ovn-end_reason
 
+      # Fires when: ovn-controller on a member keeps recomputing all flows, at a rate above 1 per second.
+      # Delay: 10m. Key: OvnControllerRecomputing.for
+      # Threshold: 1. Key: OvnControllerRecomputing
       # Normally, ovn-controller computes flows incrementally. A full computation takes seconds of CPU time in a
       # large network.
       - alert: OvnControllerRecomputing
@@ -621,10 +657,12 @@ groups:
           runbook_url: /runbooks/OvnControllerRecomputing.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "99916" # Restarts, recomputations and flaps
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
 
+      # Fires when: ovs-vswitchd on a member has crashed, hangs or was stopped.
+      # Delay: 2m. Key: OvnVswitchDown.for
       - alert: OvnVswitchDown
         expr: ovn:rackwatch_alert:merged{alertname="OvnVswitchDown"}
         for: 2m # an upgrade restarts ovs-vswitchd within seconds
@@ -636,18 +674,18 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='OvnVswitchDown', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             ovs-vswitchd on {{ $labels.member }} has crashed, hangs or was stopped. Instances there cannot open connections
-            on OVN networks, although OVN still lists their ports as up. Run systemctl status ovs-vswitchd there.
+            on OVN networks, although OVN still lists their ports as up. Read the log of ovs-vswitchd there, and restart it.
           runbook_url: /runbooks/OvnVswitchDown.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnVswitchDown', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnVswitchDown', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
+          fault_period: *ovn-fault_period
+          end_reason: *ovn-end_reason
 
+      # Fires when: Open vSwitch on a member cannot open one of its ports.
+      # Delay: 5m. Key: OvnVswitchPortFailed.for
       - alert: OvnVswitchPortFailed
         expr: ovn:rackwatch_alert:merged{alertname="OvnVswitchPortFailed"}
         for: 5m # a card that is being replaced, or a driver that is reloaded
@@ -663,14 +701,15 @@ groups:
           runbook_url: /runbooks/OvnVswitchPortFailed.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnVswitchPortFailed', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnVswitchPortFailed', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
+          fault_period: *ovn-fault_period
+          end_reason: *ovn-end_reason
 
+      # Fires when: A member uses more than 90 % of its connection tracking table.
+      # Delay: 5m. Key: ConnectionsNearlyFull.for
+      # Threshold: 0.9, applied by rackwatch. Key: ConnectionsNearlyFull
       # node_exporter reports the kernel's connection tracking table, if prometheus.yml scrapes it. Open vSwitch
       # reports the table of a userspace datapath.
       - alert: ConnectionsNearlyFull
@@ -696,14 +735,17 @@ groups:
           runbook_url: /runbooks/ConnectionsNearlyFull.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "21820" # Tracked connections
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
           fault_period: >-
             {{ with printf "rackwatch_scrapes:ovn_period{alert='ConnectionsNearlyFull', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='ConnectionsNearlyFull', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: Open vSwitch on a member drops packets of new connections, at a rate above 1 per second.
+      # Delay: 10m. Key: OvnPacketsLost.for
+      # Threshold: 1. Key: OvnPacketsLost
       # Packets of new flows wait for ovs-vswitchd. If the queue is full, they are dropped.
       - alert: OvnPacketsLost
         expr: max without (result) (rackwatch_scrapes:ovn_vswitch_datapath_lookups_rate5m{result="lost"}) > 1
@@ -719,10 +761,14 @@ groups:
           runbook_url: /runbooks/OvnPacketsLost.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "84137" # Flow misses
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
 
+      # Fires when: The kernel of a member drops packets of new connections at a rate above 1 per second, because no
+      #   source port is free for NAT.
+      # Delay: 5m. Key: NatPortsExhausted.for
+      # Threshold: 1. Key: NatPortsExhausted
       # Counts dropped packets whose connection would have the same addresses and ports after NAT as another one.
       # Two simultaneous packets of a new connection sometimes cause such a drop. More than one drop a second for
       # minutes means that NAT has no free port.
@@ -741,10 +787,12 @@ groups:
           runbook_url: /runbooks/NatPortsExhausted.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "10162" # Exhausted NAT ports
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
 
+      # Fires when: All backends of an OVN load balancer address fail their health checks.
+      # Delay: 3m. Key: OvnLoadBalancerDown.for
       - alert: OvnLoadBalancerDown
         expr: ovn:rackwatch_alert:merged{alertname="OvnLoadBalancerDown"}
         for: 3m # backends that are moved one after the other may all be down for a minute or two
@@ -761,14 +809,16 @@ groups:
           runbook_url: /runbooks/OvnLoadBalancerDown.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "49528" # Backends up
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnLoadBalancerDown', cluster=%q, vip=%q, protocol=%q}" $labels.cluster $labels.vip $labels.protocol | query -}}
+            {{ with printf "rackwatch_scrapes:ovn_period{alert=%q, cluster=%q, vip=%q, protocol=%q}" $labels.alertname $labels.cluster $labels.vip $labels.protocol | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnLoadBalancerDown', cluster=%q, vip=%q, protocol=%q}\" $labels.cluster $labels.vip $labels.protocol | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "ovn:rackwatch_alert:ended{alert=%q, cluster=%q, vip=%q, protocol=%q}" $labels.alertname $labels.cluster $labels.vip $labels.protocol | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A backend of an OVN load balancer fails its health check.
+      # Delay: 5m. Key: OvnBackendDown.for
       - alert: OvnBackendDown
         expr: ovn:rackwatch_alert:merged{alertname="OvnBackendDown"}
         for: 5m # ignores the restart of a backend
@@ -785,10 +835,10 @@ groups:
           runbook_url: /runbooks/OvnBackendDown.md
           dashboard_url: /d/rackwatch-network
           dashboard_panel: "32947" # Backends down
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + ovn:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *ovn-verdict
+          last_seen: *ovn-last_seen
+          last_seen_local: *ovn-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:ovn_period{alert='OvnBackendDown', cluster=%q, network=%q, backend=%q, protocol=%q}" $labels.cluster $labels.network $labels.backend $labels.protocol | query -}}
+            {{ with printf "rackwatch_scrapes:ovn_period{alert=%q, cluster=%q, network=%q, backend=%q, protocol=%q}" $labels.alertname $labels.cluster $labels.network $labels.backend $labels.protocol | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"ovn:rackwatch_alert:ended{alert='OvnBackendDown', cluster=%q, network=%q, backend=%q, protocol=%q}\" $labels.cluster $labels.network $labels.backend $labels.protocol | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "ovn:rackwatch_alert:ended{alert=%q, cluster=%q, network=%q, backend=%q, protocol=%q}" $labels.alertname $labels.cluster $labels.network $labels.backend $labels.protocol | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'

@@ -1,8 +1,9 @@
-# Generated from src/checks and src/rules by `npm run rules`.
-#
-# rackwatch itself, the delivery of its alerts, and sources that do not respond. Without the data of a source,
-# no other alert about it can fire.
+# Generated from src/checks, src/rules and the runbooks by `npm run rules`.
+# The comment above each alert says when it fires. "Key" is the key under `limits:` in rackwatch.yaml. The thresholds that
+# rackwatch applies are not part of the rules: if you change one later, its comment keeps the old value.
 groups:
+  # rackwatch itself, the delivery of its alerts, and sources that do not respond. Without the data of a source,
+  # no other alert about it can fire.
   - name: rackwatch-history
     interval: 4m
     rules:
@@ -56,7 +57,7 @@ groups:
           ) unless on (cluster, alertname, collector, kind, member, name, source, target, thing) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (rackwatch:rackwatch_alert:held)
           or last_over_time(rackwatch:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, collector, kind, member, name, source, target, thing) rackwatch:rackwatch_alert:closing == 1 and on (cluster, alertname, collector, kind, member, name, source, target, thing, explained) ALERTS{alertstate="firing"}
-      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in alerts/README.md.
       - record: rackwatch:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) rackwatch:rackwatch_utc_offset_seconds:last and on (cluster) up
       # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
@@ -67,7 +68,7 @@ groups:
           or on (cluster, alert) rackwatch_scrapes:rackwatch_period and on (cluster, alert) (rackwatch:rackwatch_alert:held or rackwatch:rackwatch_alert:ended)
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
-      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in alerts/README.md.
       - record: rackwatch:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: rackwatch:rackwatch_scrapes:down
@@ -154,6 +155,9 @@ groups:
           or rackwatch_build_info and on (cluster, job, instance) {__name__=~"dns_answer_correct|nsd_zone_state", exported_zone!=""})
           or on (cluster) max by (cluster) (count by (cluster, sources) (group without (instance, replica, job) (rackwatch_replica_rank))) > 1 or rackwatch_scrapes:label_conflict and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:label_conflict[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
 
+      # Fires when: None of the sources `lxd`, `incus`, `ceph`, `ovn` and `frr` answers rackwatch, and at least two of
+      #   them are configured.
+      # Delay: 2m. Key: AllSourcesSilent.for
       - alert: AllSourcesSilent
         expr: rackwatch:rackwatch_alert:merged{alertname="AllSourcesSilent"}
         for: 2m # same as FrrAllRoutersSilent, the fastest alert about a single source
@@ -169,21 +173,27 @@ groups:
           runbook_url: /runbooks/AllSourcesSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
-          # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
-          verdict: &verdict >-
+          # The state of the alert's cluster and its causes, as on the overview. Notifications start with this text.
+          verdict: &rackwatch-verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
             {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='AllSourcesSilent', cluster=%q}" $labels.cluster | query -}}
+          # The last minute in which the condition was true, in UTC.
+          last_seen: &rackwatch-last_seen '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          # The same in the time zone of rackwatch.
+          last_seen_local: &rackwatch-last_seen_local '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          # When the fault began and ended.
+          fault_period: &rackwatch-fault_period >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert=%q, cluster=%q}" $labels.alertname $labels.cluster | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='AllSourcesSilent', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          # Why the alert has ended, for its closing message.
+          end_reason: &rackwatch-end_reason '{{ with printf "rackwatch:rackwatch_alert:ended{alert=%q, cluster=%q}" $labels.alertname $labels.cluster | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: LXD or Incus presents a different certificate than the one that the rackwatch configuration pins.
+      # Delay: 2m. Key: ClusterCertificateChanged.for
       - alert: ClusterCertificateChanged
         expr: rackwatch:rackwatch_alert:merged{alertname="ClusterCertificateChanged"}
         for: 2m # same as FrrAllRoutersSilent, the fastest alert that it replaces
@@ -199,14 +209,16 @@ groups:
           runbook_url: /runbooks/ClusterCertificateChanged.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='ClusterCertificateChanged', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
+          fault_period: &rackwatch-fault_period-2 >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert=%q, cluster=%q, thing=%q}" $labels.alertname $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='ClusterCertificateChanged', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &rackwatch-end_reason-2 '{{ with printf "rackwatch:rackwatch_alert:ended{alert=%q, cluster=%q, thing=%q}" $labels.alertname $labels.cluster $labels.thing | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: The cluster has changed, and a rackwatch setting still has the old value.
+      # Delay: 2m. Key: ConfigurationOutdated.for
       - alert: ConfigurationOutdated
         expr: rackwatch:rackwatch_alert:merged{alertname="ConfigurationOutdated"}
         for: 2m # same as FrrAllRoutersSilent, the fastest alert about a single source
@@ -222,14 +234,15 @@ groups:
           runbook_url: /runbooks/ConfigurationOutdated.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='ConfigurationOutdated', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='ConfigurationOutdated', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
+          fault_period: *rackwatch-fault_period-2
+          end_reason: *rackwatch-end_reason-2
 
+      # Fires when: A target does not answer rackwatch, and has no alert of its own for that, such as CephSilent or
+      #   OvnSilent.
+      # Delay: 5m. Key: TargetSilent.for
       - alert: TargetSilent
         expr: rackwatch:rackwatch_alert:merged{alertname="TargetSilent"}
         for: 5m # longer than a restart
@@ -246,14 +259,16 @@ groups:
           runbook_url: /runbooks/TargetSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='TargetSilent', cluster=%q, source=%q, target=%q}" $labels.cluster $labels.source $labels.target | query -}}
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert=%q, cluster=%q, source=%q, target=%q}" $labels.alertname $labels.cluster $labels.source $labels.target | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='TargetSilent', cluster=%q, source=%q, target=%q}\" $labels.cluster $labels.source $labels.target | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "rackwatch:rackwatch_alert:ended{alert=%q, cluster=%q, source=%q, target=%q}" $labels.alertname $labels.cluster $labels.source $labels.target | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: No server answers requests to the LXD or Incus API.
+      # Delay: 3m. Key: ClusterSilent.for
       - alert: ClusterSilent
         expr: rackwatch:rackwatch_alert:merged{alertname="ClusterSilent"}
         for: 3m # rackwatch uses any member; three minutes are longer than an election of the leader
@@ -265,18 +280,18 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='ClusterSilent', cluster=%q})" $labels.cluster | query -}}
             {{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             LXD or Incus has responded on no server for three minutes. Ping the server from another host. If it does not answer,
-            check its power, its cable and the switch. Otherwise run systemctl status snap.lxd.daemon, or incus, there.
+            check its power, its cable and the switch. Otherwise check that the LXD or Incus daemon runs there.
           runbook_url: /runbooks/ClusterSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='ClusterSilent', cluster=%q}" $labels.cluster | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='ClusterSilent', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
+          fault_period: *rackwatch-fault_period
+          end_reason: *rackwatch-end_reason
 
+      # Fires when: LXD or Incus on one member does not answer rackwatch, while other members do.
+      # Delay: 5m. Key: MemberSilent.for
       - alert: MemberSilent
         expr: rackwatch:rackwatch_alert:merged{alertname="MemberSilent"}
         for: 5m # an upgrade stops the LXD daemon for one or two minutes
@@ -288,18 +303,20 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='MemberSilent', cluster=%q, member=%q})" $labels.cluster $labels.member | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             LXD or Incus on {{ $labels.member }} has not responded to rackwatch for five minutes. Metrics of its links, local
-            storage and instances are missing. Run systemctl status snap.lxd.daemon, or incus, there.
+            storage and instances are missing. Check that the LXD or Incus daemon runs there.
           runbook_url: /runbooks/MemberSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='MemberSilent', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
+          fault_period: &rackwatch-fault_period-3 >-
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert=%q, cluster=%q, member=%q}" $labels.alertname $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='MemberSilent', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &rackwatch-end_reason-3 '{{ with printf "rackwatch:rackwatch_alert:ended{alert=%q, cluster=%q, member=%q}" $labels.alertname $labels.cluster $labels.member | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: No Ceph manager and no Ceph monitor answers rackwatch.
+      # Delay: 3m. Key: CephSilent.for
       - alert: CephSilent
         expr: rackwatch:rackwatch_alert:merged{alertname="CephSilent"}
         for: 3m # a failover of the manager takes half a minute, and the monitors respond meanwhile
@@ -315,14 +332,14 @@ groups:
           runbook_url: /runbooks/CephSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='CephSilent', cluster=%q}" $labels.cluster | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='CephSilent', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
+          fault_period: *rackwatch-fault_period
+          end_reason: *rackwatch-end_reason
 
+      # Fires when: No OVN database server answers rackwatch.
+      # Delay: 3m. Key: OvnSilent.for
       - alert: OvnSilent
         expr: rackwatch:rackwatch_alert:merged{alertname="OvnSilent"}
         for: 3m # an election of the databases takes seconds
@@ -338,14 +355,14 @@ groups:
           runbook_url: /runbooks/OvnSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='OvnSilent', cluster=%q}" $labels.cluster | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='OvnSilent', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
+          fault_period: *rackwatch-fault_period
+          end_reason: *rackwatch-end_reason
 
+      # Fires when: The Open vSwitch database on a member does not answer rackwatch.
+      # Delay: 5m. Key: OvnVswitchSilent.for
       - alert: OvnVswitchSilent
         expr: rackwatch:rackwatch_alert:merged{alertname="OvnVswitchSilent"}
         for: 5m # longer than a restart
@@ -361,14 +378,14 @@ groups:
           runbook_url: /runbooks/OvnVswitchSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='OvnVswitchSilent', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='OvnVswitchSilent', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
+          fault_period: *rackwatch-fault_period-3
+          end_reason: *rackwatch-end_reason-3
 
+      # Fires when: No FRR router answers rackwatch.
+      # Delay: 2m. Key: FrrAllRoutersSilent.for
       - alert: FrrAllRoutersSilent
         expr: rackwatch:rackwatch_alert:merged{alertname="FrrAllRoutersSilent"}
         for: 2m # routers restart one after the other, never all together
@@ -384,14 +401,14 @@ groups:
           runbook_url: /runbooks/FrrAllRoutersSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='FrrAllRoutersSilent', cluster=%q}" $labels.cluster | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='FrrAllRoutersSilent', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
+          fault_period: *rackwatch-fault_period
+          end_reason: *rackwatch-end_reason
 
+      # Fires when: One FRR router does not answer rackwatch, while other routers do.
+      # Delay: 5m. Key: FrrRouterSilent.for
       - alert: FrrRouterSilent
         expr: rackwatch:rackwatch_alert:merged{alertname="FrrRouterSilent"}
         for: 5m # time for the instance to restart and for its daemons to load their routes
@@ -407,14 +424,16 @@ groups:
           runbook_url: /runbooks/FrrRouterSilent.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "79007" # Targets
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='FrrRouterSilent', cluster=%q, target=%q}" $labels.cluster $labels.target | query -}}
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert=%q, cluster=%q, target=%q}" $labels.alertname $labels.cluster $labels.target | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='FrrRouterSilent', cluster=%q, target=%q}\" $labels.cluster $labels.target | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "rackwatch:rackwatch_alert:ended{alert=%q, cluster=%q, target=%q}" $labels.alertname $labels.cluster $labels.target | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: The BMC of a server does not answer, or rejects the login.
+      # Delay: 15m. Key: BmcSilent.for
       # A BMC has standby power, so a reboot of its server does not explain this alert. Aggregated over the
       # protocols with which rackwatch reads the BMC.
       - alert: BmcSilent
@@ -435,14 +454,16 @@ groups:
           runbook_url: /runbooks/BmcSilent.md
           dashboard_url: /d/rackwatch-hardware
           dashboard_panel: "89174" # BMCs unreachable
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
           fault_period: >-
             {{ with printf "rackwatch_scrapes:rackwatch_period{alert='BmcSilent', cluster=%q, member=%q}" $labels.cluster $labels.member | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
           end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='BmcSilent', cluster=%q, member=%q}\" $labels.cluster $labels.member | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
 
+      # Fires when: A collector fails, although its target is reachable.
+      # Delay: 10m. Key: RackwatchCollectorFailing.for
       - alert: RackwatchCollectorFailing
         expr: rackwatch:rackwatch_alert:merged{alertname="RackwatchCollectorFailing"}
         for: 10m # LXD and Ceph are "busy" for minutes while a member leaves or returns
@@ -458,14 +479,16 @@ groups:
           runbook_url: /runbooks/RackwatchCollectorFailing.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "96015" # Failing collectors
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='RackwatchCollectorFailing', cluster=%q, source=%q, target=%q, collector=%q}" $labels.cluster $labels.source $labels.target $labels.collector | query -}}
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert=%q, cluster=%q, source=%q, target=%q, collector=%q}" $labels.alertname $labels.cluster $labels.source $labels.target $labels.collector | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='RackwatchCollectorFailing', cluster=%q, source=%q, target=%q, collector=%q}\" $labels.cluster $labels.source $labels.target $labels.collector | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "rackwatch:rackwatch_alert:ended{alert=%q, cluster=%q, source=%q, target=%q, collector=%q}" $labels.alertname $labels.cluster $labels.source $labels.target $labels.collector | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A collector returned several series with the same labels.
+      # Delay: 15m. Key: RackwatchSeriesRepeated.for
       - alert: RackwatchSeriesRepeated
         expr: rackwatch_scrapes:collector_repeated_series > 0
         for: 15m # two things may temporarily have the same name during a replacement
@@ -479,10 +502,12 @@ groups:
           runbook_url: /runbooks/RackwatchSeriesRepeated.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "72549" # Duplicate series
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
 
+      # Fires when: rackwatch dropped samples from the metrics of LXD or Incus, or removed labels from them.
+      # Delay: 10m. Key: RackwatchSamplesRefused.for
       - alert: RackwatchSamplesRefused
         expr: rackwatch_scrapes:samples_refused > 0
         for: 10m # a daemon may return incomplete metrics during an upgrade
@@ -497,10 +522,12 @@ groups:
           runbook_url: /runbooks/RackwatchSamplesRefused.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "15686" # Dropped series and samples
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
 
+      # Fires when: A target has more series than the `max_series` setting of its source allows.
+      # Delay: 15m. Key: RackwatchSeriesLeftOut.for
       - alert: RackwatchSeriesLeftOut
         expr: rackwatch_scrapes:series_left_out > 0
         for: 15m # containers start and stop
@@ -514,10 +541,12 @@ groups:
           runbook_url: /runbooks/RackwatchSeriesLeftOut.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "15686" # Dropped series and samples
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
 
+      # Fires when: rackwatch could not compute an insight, which is a set of metrics derived from several sources.
+      # Delay: 10m. Key: RackwatchInsightFailing.for
       - alert: RackwatchInsightFailing
         expr: rackwatch_scrapes:insight_success == 0
         for: 10m # insights are computed at each scrape; a single failure may be caused by incomplete data
@@ -531,10 +560,13 @@ groups:
           runbook_url: /runbooks/RackwatchInsightFailing.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "62497" # Errors of the process
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
 
+      # Fires when: A daemon, BGP peer, address family, virtual address, chassis, tunnel, target or similar object is
+      #   missing, although it existed before or is listed in the configuration.
+      # Delay: 15m. Key: ExpectedMissing.for
       - alert: ExpectedMissing
         expr: rackwatch:rackwatch_alert:merged{alertname="ExpectedMissing"}
         for: 15m # longer than any restart
@@ -552,14 +584,16 @@ groups:
           runbook_url: /runbooks/ExpectedMissing.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "85681" # Expected but missing
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='ExpectedMissing', cluster=%q, source=%q, target=%q, kind=%q, name=%q}" $labels.cluster $labels.source $labels.target $labels.kind $labels.name | query -}}
+            {{ with printf "rackwatch_scrapes:rackwatch_period{alert=%q, cluster=%q, source=%q, target=%q, kind=%q, name=%q}" $labels.alertname $labels.cluster $labels.source $labels.target $labels.kind $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='ExpectedMissing', cluster=%q, source=%q, target=%q, kind=%q, name=%q}\" $labels.cluster $labels.source $labels.target $labels.kind $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "rackwatch:rackwatch_alert:ended{alert=%q, cluster=%q, source=%q, target=%q, kind=%q, name=%q}" $labels.alertname $labels.cluster $labels.source $labels.target $labels.kind $labels.name | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: Clients have lost something, so the overview shows a red card.
+      # Delay: 25s in rackwatch. Key: Outage.for
       # Immediate, because rackwatch has confirmed the outage. The labels `service` and `instance` differ for each outage,
       # so that Alertmanager's stock inhibition rules don't let one outage mute another. Your own values take precedence.
       - alert: Outage
@@ -572,11 +606,14 @@ groups:
           runbook_url: /runbooks/{{ range printf "topk(1, instance:rackwatch_outage_info:speaker{cluster=%q, outage=%q})" $labels.cluster $labels.outage | query }}{{ .Labels.check }}{{ else }}Outage{{ end }}.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "59633" # Faults
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
           fault_period: '{{ range printf "topk(1, instance:rackwatch_outage_info:speaker{cluster=%q, outage=%q})" $labels.cluster $labels.outage | query }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}'
           end_reason: '{{ range printf "topk(1, instance:rackwatch_outage_info:speaker{cluster=%q, outage=%q})" $labels.cluster $labels.outage | query }}{{ .Labels.end_reason }}{{ end }}'
 
+      # Fires when: For every rackwatch process, fewer than 25 % of the scrapes in the last three minutes have succeeded.
+      # Delay: 1m. Key: RackwatchDown.for
+      # Threshold: 0.25. Key: RackwatchDown
       # Aggregated over replicas, because one that responds is sufficient. The threshold is 25 %: an occasional
       # successful scrape is not enough to monitor the cluster, and a restart fails only two to four scrapes.
       - alert: RackwatchDown
@@ -587,16 +624,20 @@ groups:
         annotations:
           summary: No scrape of rackwatch succeeds
           description: >-
-            For every rackwatch process, less than 25 % of the scrapes in the last three minutes have succeeded (at most
-            {{ $value | humanizePercentage }}). Its other alerts may neither fire nor end. Start with systemctl
-            status rackwatch, and the page of targets in Prometheus.
+            For every rackwatch process, less than 25 % of the scrapes in the last three minutes have
+            succeeded (at most {{ $value | humanizePercentage }}). Its other alerts may neither fire nor end. Check that
+            rackwatch runs, and look at the Targets page of Prometheus.
           runbook_url: /runbooks/RackwatchDown.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "10963" # Successful scrapes
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
 
+      # Fires when: Only 25 % to 90 % of the scrapes of a rackwatch process have succeeded within the last 15 minutes.
+      # Delay: 10m. Key: RackwatchScrapesFailing.for
+      # Threshold: 0.9. Key: RackwatchScrapesFailing
+      # Threshold: 0.25. Key: RackwatchScrapesFailing.down
       # Per replica, because each is scraped separately. A restart causes a single lost scrape; continuous losses
       # delay all alerts. An outage lowers the average for 15 minutes after its end. RackwatchDown has reported it,
       # and resets `for` until less than ten of these minutes remain.
@@ -616,10 +657,14 @@ groups:
           runbook_url: /runbooks/RackwatchScrapesFailing.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "10963" # Successful scrapes
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
 
+      # Fires when: For one of several rackwatch processes, fewer than 25 % of the scrapes in the last three minutes have
+      #   succeeded.
+      # Delay: 10m. Key: RackwatchReplicaDown.for
+      # Threshold: 0.25. Key: RackwatchReplicaDown
       # Per replica, because RackwatchDown covers the loss of all replicas.
       - alert: RackwatchReplicaDown
         expr: instance:rackwatch_scrapes:success_ratio2m < 0.25
@@ -630,14 +675,16 @@ groups:
           summary: rackwatch at {{ $labels.instance }} is not scraped
           description: >-
             One of the rackwatch processes has not responded for ten minutes. Alerts still work as long as another one responds.
-            Start with systemctl status rackwatch there.
+            Check that rackwatch runs there.
           runbook_url: /runbooks/RackwatchReplicaDown.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "10963" # Successful scrapes
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
 
+      # Fires when: Prometheus has the rules of release 0.7 or later, and a source is only read by an older rackwatch.
+      # Delay: 5m. Key: RackwatchTooOld.for
       # One new replica for each source is sufficient.
       - alert: RackwatchTooOld
         expr: rackwatch_scrapes:without_alerts
@@ -652,10 +699,12 @@ groups:
           runbook_url: /runbooks/RackwatchTooOld.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "10963" # Successful scrapes
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
 
+      # Fires when: rackwatch rejected its changed configuration file and continues with the old configuration.
+      # Delay: 5m. Key: RackwatchConfigReloadFailed.for
       # Per replica, because each has its own configuration file.
       - alert: RackwatchConfigReloadFailed
         expr: instance:rackwatch_config_last_reload_successful:newest == 0
@@ -670,10 +719,12 @@ groups:
           runbook_url: /runbooks/RackwatchConfigReloadFailed.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "62497" # Errors of the process
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
 
+      # Fires when: An unexpected error occurred in rackwatch within the last hour.
+      # Delay: none. Key: RackwatchFaultCaught.for
       # Per replica, because each process has its own log.
       - alert: RackwatchFaultCaught
         expr: sum without (replica) (increase(rackwatch_faults_total[1h])) > 0
@@ -686,10 +737,12 @@ groups:
           runbook_url: /runbooks/RackwatchFaultCaught.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "62497" # Errors of the process
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
 
+      # Fires when: rackwatch could not write its log, and has dropped lines within the last 15 minutes.
+      # Delay: none. Key: RackwatchLogLost.for
       # Per replica, because each process has its own log.
       - alert: RackwatchLogLost
         expr: sum without (replica) (increase(rackwatch_log_lines_dropped_total[15m])) > 0
@@ -702,10 +755,12 @@ groups:
           runbook_url: /runbooks/RackwatchLogLost.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "62497" # Errors of the process
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
 
+      # Fires when: Reads have timed out while rackwatch had more work than CPU time.
+      # Delay: 5m. Key: RackwatchOverloaded.for
       - alert: RackwatchOverloaded
         expr: rackwatch:rackwatch_alert:merged{alertname="RackwatchOverloaded"}
         for: 5m # a host is busy while it boots, or takes the instances of another
@@ -721,14 +776,14 @@ groups:
           runbook_url: /runbooks/RackwatchOverloaded.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='RackwatchOverloaded', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='RackwatchOverloaded', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
+          fault_period: *rackwatch-fault_period-2
+          end_reason: *rackwatch-end_reason-2
 
+      # Fires when: A receiver has `weekly_report`, and the report is due, but Alertmanager has not accepted it.
+      # Delay: 60m. Key: RackwatchReportNotSent.for
       - alert: RackwatchReportNotSent
         expr: rackwatch:rackwatch_alert:merged{alertname="RackwatchReportNotSent"}
         for: 60m # rackwatch tries again every minute, and a late report does no harm
@@ -744,14 +799,15 @@ groups:
           runbook_url: /runbooks/RackwatchReportNotSent.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='RackwatchReportNotSent', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='RackwatchReportNotSent', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
+          fault_period: *rackwatch-fault_period-2
+          end_reason: *rackwatch-end_reason-2
 
+      # Fires when: rackwatch cannot write its state file (`expectations.state_file`), which lists the things that it
+      #   expects to exist.
+      # Delay: 10m. Key: RackwatchStateNotSaved.for
       - alert: RackwatchStateNotSaved
         expr: rackwatch:rackwatch_alert:per_replica{alertname="RackwatchStateNotSaved"}
         for: 10m # rackwatch tries again at each change
@@ -767,14 +823,14 @@ groups:
           runbook_url: /runbooks/RackwatchStateNotSaved.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "62497" # Errors of the process
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='RackwatchStateNotSaved', cluster=%q}" $labels.cluster | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='RackwatchStateNotSaved', cluster=%q}\" $labels.cluster | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
+          fault_period: *rackwatch-fault_period
+          end_reason: *rackwatch-end_reason
 
+      # Fires when: This alert always fires, to prove that alerts are delivered.
+      # Delay: none. Key: Watchdog.for
       # Immediate and permanent. A dead man's switch outside of the cluster raises an alarm if it no longer receives
       # this alert. It ends while both mail and the pager fail; `rackwatch configure` names your receivers instead.
       - alert: Watchdog
@@ -790,6 +846,8 @@ groups:
           runbook_url: /runbooks/Watchdog.md
           dashboard_url: /d/rackwatch-self
 
+      # Fires when: Prometheus failed to evaluate rules.
+      # Delay: 5m. Key: PrometheusRulesFailing.for
       # Aggregated over the Prometheus servers, which have the same rule files.
       - alert: PrometheusRulesFailing
         expr: sum by (cluster, rule_group) (increase(prometheus_rule_evaluation_failures_total[5m])) > 0
@@ -803,10 +861,15 @@ groups:
           runbook_url: /runbooks/PrometheusRulesFailing.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "85944" # Dropped alerts and failed rules
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
 
+      # Fires when: Within 15 minutes, more than 50 % of Alertmanager's notifications to a receiver have failed and the
+      #   number of failures exceeds 1.5, or the receiver has kept failing since.
+      # Delay: 1m. Key: AlertmanagerNotificationsFailing.for
+      # Threshold: 0.5. Key: AlertmanagerNotificationsFailing
+      # Threshold: 1.5. Key: AlertmanagerNotificationsFailing.count
       # Alertmanager repeats a failed notification with the next one of its group, so only repeated failures in more
       # than half of all attempts count. Aggregated over the reasons, and over the Alertmanagers, which use the same
       # receivers. There is one alert per receiver if Alertmanager runs with
@@ -828,10 +891,12 @@ groups:
           runbook_url: /runbooks/AlertmanagerNotificationsFailing.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "91344" # Failed notifications
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
 
+      # Fires when: Prometheus could not send alerts to any Alertmanager and dropped them.
+      # Delay: 5m. Key: PrometheusAlertsDropped.for
       # Per replica, because each Prometheus has its own connections to the Alertmanagers. Aggregated over the known
       # Alertmanagers.
       - alert: PrometheusAlertsDropped
@@ -843,15 +908,17 @@ groups:
           summary: Prometheus at {{ $labels.instance }} cannot send its alerts to any Alertmanager
           description: >-
             Prometheus at {{ $labels.instance }} has dropped its alerts for five minutes, because no Alertmanager accepted them.
-            You received this message because an Alertmanager accepts alerts again, or from another Prometheus. Check
-            systemctl status prometheus-alertmanager, and the section alerting in prometheus.yml.
+            You received this message because an Alertmanager accepts alerts again, or from another Prometheus. Check that
+            Alertmanager runs, and check the section alerting in prometheus.yml.
           runbook_url: /runbooks/PrometheusAlertsDropped.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "85944" # Dropped alerts and failed rules
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
 
+      # Fires when: Prometheus or Alertmanager rejected its configuration at the last reload.
+      # Delay: 5m. Key: AlertingReloadFailed.for
       # Per replica, because each has its own configuration file.
       - alert: AlertingReloadFailed
         expr: instance:alerting_config_last_reload_successful:newest == 0
@@ -867,10 +934,13 @@ groups:
           runbook_url: /runbooks/AlertingReloadFailed.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "11738" # Configuration and mesh
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
 
+      # Fires when: Prometheus does not scrape rackwatch, Alertmanager does not answer, or the alerts of rackwatch do not
+      #   reach Alertmanager.
+      # Delay: 10m. Key: AlertingInterrupted.for
       # Arrives after the repair, or through a second Alertmanager. If the scrapes stop, rackwatch posts it itself.
       - alert: AlertingInterrupted
         expr: rackwatch:rackwatch_alert:merged{alertname="AlertingInterrupted"}
@@ -887,14 +957,15 @@ groups:
           runbook_url: /runbooks/AlertingInterrupted.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='AlertingInterrupted', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='AlertingInterrupted', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
+          fault_period: *rackwatch-fault_period-2
+          end_reason: *rackwatch-end_reason-2
 
+      # Fires when: Prometheus or Alertmanager runs different files than `rackwatch configure` would write with this
+      #   configuration and release.
+      # Delay: 1h. Key: ConfigurationNotApplied.for
       - alert: ConfigurationNotApplied
         expr: rackwatch:rackwatch_alert:merged{alertname="ConfigurationNotApplied"}
         for: 1h # time to finish a change or an upgrade
@@ -910,14 +981,14 @@ groups:
           runbook_url: /runbooks/ConfigurationNotApplied.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:rackwatch_period{alert='ConfigurationNotApplied', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"rackwatch:rackwatch_alert:ended{alert='ConfigurationNotApplied', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
+          fault_period: *rackwatch-fault_period-2
+          end_reason: *rackwatch-end_reason-2
 
+      # Fires when: The Alertmanagers of a cluster are not connected to each other.
+      # Delay: 15m. Key: AlertmanagerMeshBroken.for
       # Aggregated over the scraped Alertmanagers, each of which should know all others.
       - alert: AlertmanagerMeshBroken
         expr: min by (cluster) (instance:alertmanager_cluster_members:newest) < count by (cluster) (instance:alertmanager_cluster_members:newest)
@@ -933,10 +1004,13 @@ groups:
           runbook_url: /runbooks/AlertmanagerMeshBroken.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "11738" # Configuration and mesh
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
 
+      # Fires when: The rackwatch target in Prometheus has a label that its alerts use themselves, such as `role`, `name`
+      #   or `project`, or its replicas differ in a label other than `instance`, `replica` and `job`, such as `pod`.
+      # Delay: 10m. Key: RackwatchLabelConflict.for
       - alert: RackwatchLabelConflict
         expr: rackwatch_scrapes:label_conflict
         for: 10m # the series of a changed target remain for five minutes
@@ -953,6 +1027,6 @@ groups:
           runbook_url: /runbooks/RackwatchLabelConflict.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "10963" # Successful scrapes
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + rackwatch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local

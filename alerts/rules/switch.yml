@@ -1,8 +1,9 @@
-# Generated from src/checks and src/rules by `npm run rules`.
-#
-# The switch that connects the servers. rackwatch reads it once a minute. Metrics that start with if, dot3 or
-# cisco are named after their MIB objects.
+# Generated from src/checks, src/rules and the runbooks by `npm run rules`.
+# The comment above each alert says when it fires. "Key" is the key under `limits:` in rackwatch.yaml. The thresholds that
+# rackwatch applies are not part of the rules: if you change one later, its comment keeps the old value.
 groups:
+  # The switch that connects the servers. rackwatch reads it once a minute. Metrics that start with if, dot3 or
+  # cisco are named after their MIB objects.
   - name: switch
     rules:
       # What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, its series
@@ -33,7 +34,7 @@ groups:
           ) unless on (cluster, alertname, ciscoEnvMonFanStatusDescr, ciscoEnvMonSupplyStatusDescr, ciscoEnvMonTemperatureStatusDescr, ifName, part, switch, thing) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (switch:rackwatch_alert:held)
           or last_over_time(switch:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, ciscoEnvMonFanStatusDescr, ciscoEnvMonSupplyStatusDescr, ciscoEnvMonTemperatureStatusDescr, ifName, part, switch, thing) switch:rackwatch_alert:closing == 1 and on (cluster, alertname, ciscoEnvMonFanStatusDescr, ciscoEnvMonSupplyStatusDescr, ciscoEnvMonTemperatureStatusDescr, ifName, part, switch, thing, explained) ALERTS{alertstate="firing"}
-      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in alerts/README.md.
       - record: switch:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) switch:rackwatch_utc_offset_seconds:last and on (cluster) up
       # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
@@ -44,7 +45,7 @@ groups:
           or on (cluster, alert) rackwatch_scrapes:switch_period and on (cluster, alert) (switch:rackwatch_alert:held or switch:rackwatch_alert:ended)
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
-      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in alerts/README.md.
       - record: switch:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: switch:rackwatch_scrapes:down
@@ -64,6 +65,8 @@ groups:
           (rackwatch_alert_explained_info{rule_file="switch"}
           or switch:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
+      # Fires when: A switch does not answer rackwatch.
+      # Delay: 2m. Key: SwitchDown.for
       - alert: SwitchDown
         expr: switch:rackwatch_alert:merged{alertname="SwitchDown"}
         for: 2m # a busy switch gives SNMP the lowest priority
@@ -80,21 +83,27 @@ groups:
           runbook_url: /runbooks/SwitchDown.md
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "35084" # Switches unreachable
-          # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
-          verdict: &verdict >-
+          # The state of the alert's cluster and its causes, as on the overview. Notifications start with this text.
+          verdict: &switch-verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
             {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchDown', cluster=%q, switch=%q}" $labels.cluster $labels.switch | query -}}
+          # The last minute in which the condition was true, in UTC.
+          last_seen: &switch-last_seen '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          # The same in the time zone of rackwatch.
+          last_seen_local: &switch-last_seen_local '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          # When the fault began and ended.
+          fault_period: &switch-fault_period >-
+            {{ with printf "rackwatch_scrapes:switch_period{alert=%q, cluster=%q, switch=%q}" $labels.alertname $labels.cluster $labels.switch | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchDown', cluster=%q, switch=%q}\" $labels.cluster $labels.switch | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          # Why the alert has ended, for its closing message.
+          end_reason: &switch-end_reason '{{ with printf "switch:rackwatch_alert:ended{alert=%q, cluster=%q, switch=%q}" $labels.alertname $labels.cluster $labels.switch | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A power supply of a switch has failed or has no input power.
+      # Delay: 2m. Key: SwitchSupplyFailed.for
       - alert: SwitchSupplyFailed
         expr: switch:rackwatch_alert:merged{alertname="SwitchSupplyFailed"}
         for: 2m # two readings of the switch
@@ -110,14 +119,16 @@ groups:
           runbook_url: /runbooks/SwitchSupplyFailed.md
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "81498" # Parts
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *switch-verdict
+          last_seen: *switch-last_seen
+          last_seen_local: *switch-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchSupplyFailed', cluster=%q, switch=%q, part=%q, ciscoEnvMonSupplyStatusDescr=%q}" $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonSupplyStatusDescr | query -}}
+            {{ with printf "rackwatch_scrapes:switch_period{alert=%q, cluster=%q, switch=%q, part=%q, ciscoEnvMonSupplyStatusDescr=%q}" $labels.alertname $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonSupplyStatusDescr | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchSupplyFailed', cluster=%q, switch=%q, part=%q, ciscoEnvMonSupplyStatusDescr=%q}\" $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonSupplyStatusDescr | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "switch:rackwatch_alert:ended{alert=%q, cluster=%q, switch=%q, part=%q, ciscoEnvMonSupplyStatusDescr=%q}" $labels.alertname $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonSupplyStatusDescr | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A fan of a switch has failed.
+      # Delay: 2m. Key: SwitchFanFailed.for
       - alert: SwitchFanFailed
         expr: switch:rackwatch_alert:merged{alertname="SwitchFanFailed"}
         for: 2m # two readings of the switch
@@ -133,14 +144,16 @@ groups:
           runbook_url: /runbooks/SwitchFanFailed.md
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "81498" # Parts
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *switch-verdict
+          last_seen: *switch-last_seen
+          last_seen_local: *switch-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchFanFailed', cluster=%q, switch=%q, part=%q, ciscoEnvMonFanStatusDescr=%q}" $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonFanStatusDescr | query -}}
+            {{ with printf "rackwatch_scrapes:switch_period{alert=%q, cluster=%q, switch=%q, part=%q, ciscoEnvMonFanStatusDescr=%q}" $labels.alertname $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonFanStatusDescr | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchFanFailed', cluster=%q, switch=%q, part=%q, ciscoEnvMonFanStatusDescr=%q}\" $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonFanStatusDescr | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "switch:rackwatch_alert:ended{alert=%q, cluster=%q, switch=%q, part=%q, ciscoEnvMonFanStatusDescr=%q}" $labels.alertname $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonFanStatusDescr | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: The temperature of a switch exceeds the switch's own limit.
+      # Delay: 5m. Key: SwitchTooWarm.for
       - alert: SwitchTooWarm
         expr: switch:rackwatch_alert:merged{alertname="SwitchTooWarm"}
         for: 5m # a person may block the air inlet briefly
@@ -157,14 +170,16 @@ groups:
           runbook_url: /runbooks/SwitchTooWarm.md
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "81498" # Parts
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *switch-verdict
+          last_seen: *switch-last_seen
+          last_seen_local: *switch-last_seen_local
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchTooWarm', cluster=%q, switch=%q, part=%q, ciscoEnvMonTemperatureStatusDescr=%q}" $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonTemperatureStatusDescr | query -}}
+            {{ with printf "rackwatch_scrapes:switch_period{alert=%q, cluster=%q, switch=%q, part=%q, ciscoEnvMonTemperatureStatusDescr=%q}" $labels.alertname $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonTemperatureStatusDescr | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchTooWarm', cluster=%q, switch=%q, part=%q, ciscoEnvMonTemperatureStatusDescr=%q}\" $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonTemperatureStatusDescr | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "switch:rackwatch_alert:ended{alert=%q, cluster=%q, switch=%q, part=%q, ciscoEnvMonTemperatureStatusDescr=%q}" $labels.alertname $labels.cluster $labels.switch $labels.part $labels.ciscoEnvMonTemperatureStatusDescr | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: The stack cables of the switches no longer form a ring.
+      # Delay: 5m. Key: SwitchStackRingOpen.for
       - alert: SwitchStackRingOpen
         expr: switch:rackwatch_alert:merged{alertname="SwitchStackRingOpen"}
         for: 5m # ignores the restart of a switch in the stack
@@ -180,14 +195,14 @@ groups:
           runbook_url: /runbooks/SwitchStackRingOpen.md
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "81498" # Parts
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchStackRingOpen', cluster=%q, switch=%q}" $labels.cluster $labels.switch | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchStackRingOpen', cluster=%q, switch=%q}\" $labels.cluster $labels.switch | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *switch-verdict
+          last_seen: *switch-last_seen
+          last_seen_local: *switch-last_seen_local
+          fault_period: *switch-fault_period
+          end_reason: *switch-end_reason
 
+      # Fires when: A switch port with a role (provider, uplink, BMC) is enabled but has no link.
+      # Delay: 2m. Key: SwitchPortDown.for
       - alert: SwitchPortDown
         expr: switch:rackwatch_alert:merged{alertname="SwitchPortDown"}
         for: 2m # ignores a port reset by the device at the other end
@@ -203,14 +218,16 @@ groups:
           runbook_url: /runbooks/SwitchPortDown.md
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "25936" # Ports of the switch
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchPortDown', cluster=%q, switch=%q, ifName=%q}" $labels.cluster $labels.switch $labels.ifName | query -}}
+          verdict: *switch-verdict
+          last_seen: *switch-last_seen
+          last_seen_local: *switch-last_seen_local
+          fault_period: &switch-fault_period-2 >-
+            {{ with printf "rackwatch_scrapes:switch_period{alert=%q, cluster=%q, switch=%q, ifName=%q}" $labels.alertname $labels.cluster $labels.switch $labels.ifName | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchPortDown', cluster=%q, switch=%q, ifName=%q}\" $labels.cluster $labels.switch $labels.ifName | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &switch-end_reason-2 '{{ with printf "switch:rackwatch_alert:ended{alert=%q, cluster=%q, switch=%q, ifName=%q}" $labels.alertname $labels.cluster $labels.switch $labels.ifName | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: A switch port runs at half duplex.
+      # Delay: 15m. Key: SwitchHalfDuplex.for
       - alert: SwitchHalfDuplex
         expr: switch:rackwatch_alert:merged{alertname="SwitchHalfDuplex"}
         for: 15m # a BMC may change the duplex mode while its server starts
@@ -226,14 +243,14 @@ groups:
           runbook_url: /runbooks/SwitchHalfDuplex.md
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "25936" # Ports of the switch
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchHalfDuplex', cluster=%q, switch=%q, ifName=%q}" $labels.cluster $labels.switch $labels.ifName | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchHalfDuplex', cluster=%q, switch=%q, ifName=%q}\" $labels.cluster $labels.switch $labels.ifName | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *switch-verdict
+          last_seen: *switch-last_seen
+          last_seen_local: *switch-last_seen_local
+          fault_period: *switch-fault_period-2
+          end_reason: *switch-end_reason-2
 
+      # Fires when: A switch has disabled a port because of an error.
+      # Delay: 2m. Key: SwitchPortErrDisabled.for
       - alert: SwitchPortErrDisabled
         expr: switch:rackwatch_alert:merged{alertname="SwitchPortErrDisabled"}
         for: 2m # two readings of the switch
@@ -249,14 +266,15 @@ groups:
           runbook_url: /runbooks/SwitchPortErrDisabled.md
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "82737" # Error-disabled ports
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchPortErrDisabled', cluster=%q, switch=%q, ifName=%q}" $labels.cluster $labels.switch $labels.ifName | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchPortErrDisabled', cluster=%q, switch=%q, ifName=%q}\" $labels.cluster $labels.switch $labels.ifName | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *switch-verdict
+          last_seen: *switch-last_seen
+          last_seen_local: *switch-last_seen_local
+          fault_period: *switch-fault_period-2
+          end_reason: *switch-end_reason-2
 
+      # Fires when: A switch port has a link but is not part of its bond, because the switch and the server have not
+      #   completed the LACP negotiation for this port.
+      # Delay: 15m. Key: SwitchLagLegMissing.for
       - alert: SwitchLagLegMissing
         expr: switch:rackwatch_alert:merged{alertname="SwitchLagLegMissing"}
         for: 15m # longer than the start of a server
@@ -273,14 +291,15 @@ groups:
           runbook_url: /runbooks/SwitchLagLegMissing.md
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "84829" # Unbundled ports
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchLagLegMissing', cluster=%q, switch=%q, ifName=%q}" $labels.cluster $labels.switch $labels.ifName | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchLagLegMissing', cluster=%q, switch=%q, ifName=%q}\" $labels.cluster $labels.switch $labels.ifName | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *switch-verdict
+          last_seen: *switch-last_seen
+          last_seen_local: *switch-last_seen_local
+          fault_period: *switch-fault_period-2
+          end_reason: *switch-end_reason-2
 
+      # Fires when: A switch port receives frames with a wrong checksum (FCS), at a rate above 1 per minute.
+      # Delay: 15m. Key: SwitchFcsErrors.for
+      # Threshold: 1. Key: SwitchFcsErrors
       - alert: SwitchFcsErrors
         expr: >-
           ((rackwatch_scrapes:dot3StatsFCSErrors_rate15m > 1 / 60)
@@ -302,10 +321,14 @@ groups:
           runbook_url: /runbooks/SwitchFcsErrors.md
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "25334" # Lost frames
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *switch-verdict
+          last_seen: *switch-last_seen
+          last_seen_local: *switch-last_seen_local
 
+      # Fires when: A switch drops more than 10 frames per second at a port, because more traffic is destined for the
+      #   port than it can send.
+      # Delay: 15m. Key: SwitchDiscards.for
+      # Threshold: 10. Key: SwitchDiscards
       - alert: SwitchDiscards
         expr: rackwatch_scrapes:ifOutDiscards_rate15m > 10
         for: 15m # short peaks fill the small buffers of any switch
@@ -319,10 +342,12 @@ groups:
           runbook_url: /runbooks/SwitchDiscards.md
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "25334" # Lost frames
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *switch-verdict
+          last_seen: *switch-last_seen
+          last_seen_local: *switch-last_seen_local
 
+      # Fires when: A switch and a server report conflicting information about the cable between them.
+      # Delay: 5m. Key: SwitchCableWrong.for
       - alert: SwitchCableWrong
         expr: switch:rackwatch_alert:merged{alertname="SwitchCableWrong"}
         for: 5m # someone may be moving cables
@@ -343,14 +368,14 @@ groups:
           runbook_url: /runbooks/SwitchCableWrong.md
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "47011" # Cables to members
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchCableWrong', cluster=%q, switch=%q, ifName=%q}" $labels.cluster $labels.switch $labels.ifName | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchCableWrong', cluster=%q, switch=%q, ifName=%q}\" $labels.cluster $labels.switch $labels.ifName | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *switch-verdict
+          last_seen: *switch-last_seen
+          last_seen_local: *switch-last_seen_local
+          fault_period: *switch-fault_period-2
+          end_reason: *switch-end_reason-2
 
+      # Fires when: The device that is connected to a switch port has changed within the last hour.
+      # Delay: 5m. Key: SwitchNeighborChanged.for
       # Fires if a neighbour that the port had during the last hour is gone, and the port now has a different one.
       - alert: SwitchNeighborChanged
         expr: >-
@@ -368,10 +393,12 @@ groups:
           runbook_url: /runbooks/SwitchNeighborChanged.md
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "50899" # Neighbours
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *switch-verdict
+          last_seen: *switch-last_seen
+          last_seen_local: *switch-last_seen_local
 
+      # Fires when: The light that a switch port receives is outside the limits of its transceiver.
+      # Delay: 15m. Key: SwitchLightOutOfRange.for
       - alert: SwitchLightOutOfRange
         expr: switch:rackwatch_alert:merged{alertname="SwitchLightOutOfRange"}
         for: 15m # a person cleans or moves the fibre
@@ -387,14 +414,17 @@ groups:
           runbook_url: /runbooks/SwitchLightOutOfRange.md
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchLightOutOfRange', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
+          verdict: *switch-verdict
+          last_seen: *switch-last_seen
+          last_seen_local: *switch-last_seen_local
+          fault_period: &switch-fault_period-3 >-
+            {{ with printf "rackwatch_scrapes:switch_period{alert=%q, cluster=%q, thing=%q}" $labels.alertname $labels.cluster $labels.thing | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchLightOutOfRange', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: &switch-end_reason-3 '{{ with printf "switch:rackwatch_alert:ended{alert=%q, cluster=%q, thing=%q}" $labels.alertname $labels.cluster $labels.thing | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: The temperature or the transmitted light of a transceiver in a switch is outside the transceiver's
+      #   limits.
+      # Delay: 15m. Key: SwitchTransceiverFailing.for
       - alert: SwitchTransceiverFailing
         expr: switch:rackwatch_alert:merged{alertname="SwitchTransceiverFailing"}
         for: 15m # a laser warms up after the start
@@ -410,13 +440,11 @@ groups:
           runbook_url: /runbooks/SwitchTransceiverFailing.md
           dashboard_url: /d/rackwatch-switch
           dashboard_panel: "59633" # Faults
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + switch:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
-          fault_period: >-
-            {{ with printf "rackwatch_scrapes:switch_period{alert='SwitchTransceiverFailing', cluster=%q, thing=%q}" $labels.cluster $labels.thing | query -}}
-            {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"switch:rackwatch_alert:ended{alert='SwitchTransceiverFailing', cluster=%q, thing=%q}\" $labels.cluster $labels.thing | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          verdict: *switch-verdict
+          last_seen: *switch-last_seen
+          last_seen_local: *switch-last_seen_local
+          fault_period: *switch-fault_period-3
+          end_reason: *switch-end_reason-3
   - name: switch-traffic
     rules:
       # rackwatch reads a switch every one to two minutes, and the window must contain three reads. At a

@@ -1,7 +1,8 @@
-# Generated from src/checks and src/rules by `npm run rules`.
-#
-# unbound, from its own statistics. dns.yml has the alerts about its responses.
+# Generated from src/checks, src/rules and the runbooks by `npm run rules`.
+# The comment above each alert says when it fires. "Key" is the key under `limits:` in rackwatch.yaml. The thresholds that
+# rackwatch applies are not part of the rules: if you change one later, its comment keeps the old value.
 groups:
+  # unbound, from its own statistics. dns.yml has the alerts about its responses.
   - name: unbound
     rules:
       # What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, its series
@@ -32,7 +33,7 @@ groups:
           ) unless on (cluster, alertname, name, project) ALERTS{alertstate="firing", explained=""}, "explained", "true", "", "")
           or ignoring (explained) max without (instance, replica, job, alert, rule_file, sources, explained_by, away) (unbound:rackwatch_alert:held)
           or last_over_time(unbound:rackwatch_alert:merged[2m30s]) and on (cluster, alertname, name, project) unbound:rackwatch_alert:closing == 1 and on (cluster, alertname, name, project, explained) ALERTS{alertstate="firing"}
-      # The time zone of rackwatch, also while it is down. See "Times in messages" in ../README.md.
+      # The time zone of rackwatch, also while it is down. See "Times in messages" in alerts/README.md.
       - record: unbound:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) unbound:rackwatch_utc_offset_seconds:last and on (cluster) up
       # The local time of the next scrape, for an alert that ends before rackwatch has dated the end of its fault. While
@@ -52,7 +53,7 @@ groups:
           or rate(unbound_queries_timed_out_total[5m]) > 0
       # Each `rackwatch_scrapes:*` rule records the maximum of all rackwatch replicas. While scrapes fail, it keeps its last
       # values for five minutes (`:lost`). After that, it repeats them for one evaluation every few minutes (`:down`), so that
-      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in ../README.md.
+      # `keep_firing_for` keeps firing alerts active and `for` prevents new ones. See "Failed scrapes" in alerts/README.md.
       - record: unbound:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: unbound:rackwatch_scrapes:down
@@ -72,6 +73,8 @@ groups:
           (rackwatch_alert_explained_info{rule_file="unbound"}
           or unbound:rackwatch_alert_explained_info:speaker unless on (cluster, job, instance) rackwatch_replica_rank > 0) and on (cluster, job, instance) instance:rackwatch_replica_rank:speaker
 
+      # Fires when: unbound does not answer on its control channel, although the instance that hosts it is running.
+      # Delay: 2m. Key: UnboundDown.for
       - alert: UnboundDown
         expr: unbound:rackwatch_alert:merged{alertname="UnboundDown"}
         for: 2m # longer than a restart, or the start of a container that was moved
@@ -88,21 +91,27 @@ groups:
           runbook_url: /runbooks/UnboundDown.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "60459" # Servers
-          # The causes of faults and the state of the alert's cluster, as on the overview. Notifications start with this text.
-          verdict: &verdict >-
+          # The state of the alert's cluster and its causes, as on the overview. Notifications start with this text.
+          verdict: &unbound-verdict >-
             {{ $cluster := $labels.cluster }}{{ range printf "topk(1, rackwatch_verdict{cluster=%q, part='cluster'} == 1)" $cluster | query -}}
             {{ if eq .Labels.state "ok" }}rackwatch finds no outage{{ else if eq .Labels.state "unknown" }}The overall state is unknown{{ else }}The overall state is {{ .Labels.state }}
             {{- range printf "max(rackwatch_verdict_instances_down{cluster=%q}) > 0" $cluster | query }}, with {{ .Value }} instance{{ if ne .Value 1.0 }}s{{ end }} down{{ end }}
             {{- range printf "topk(1, count by (cause_thing) (rackwatch_finding_cause_info{cluster=%q, cause_thing=~'(server|instance|osd|link|supply)[.].+'} and on (cluster, check, thing) rackwatch_finding{state=%q}))" $cluster .Labels.state | query }}
             {{- range printf "topk(1, rackwatch_finding{cluster=%q, thing=%q})" $cluster .Labels.cause_thing | query }}, mainly because of {{ if match "Maintenance|Evacuated" .Labels.check }}the maintenance of {{ end }}{{ reReplaceAll "^default/" "" .Labels.name }}{{ end }}{{ end }}{{ end }}.
             {{- end }}
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + unbound:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          # The last minute in which the condition was true, in UTC.
+          last_seen: &unbound-last_seen '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
+          # The same in the time zone of rackwatch.
+          last_seen_local: &unbound-last_seen_local '{{ range printf "time() + unbound:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
           fault_period: >-
-            {{ with printf "rackwatch_scrapes:unbound_period{alert='UnboundDown', cluster=%q, project=%q, name=%q}" $labels.cluster $labels.project $labels.name | query -}}
+            {{ with printf "rackwatch_scrapes:unbound_period{alert=%q, cluster=%q, project=%q, name=%q}" $labels.alertname $labels.cluster $labels.project $labels.name | query -}}
             {{ with sortByLabel "since" . | first }}{{ .Labels.since }}/{{ with .Labels.until }}{{ . }}{{ else }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}{{ end }}{{ end }}
-          end_reason: "{{ with printf \"unbound:rackwatch_alert:ended{alert='UnboundDown', cluster=%q, project=%q, name=%q}\" $labels.cluster $labels.project $labels.name | query }}{{ sortByLabel \"end_reason\" . | first | label \"end_reason\" }}{{ end }}"
+          end_reason: '{{ with printf "unbound:rackwatch_alert:ended{alert=%q, cluster=%q, project=%q, name=%q}" $labels.alertname $labels.cluster $labels.project $labels.name | query }}{{ sortByLabel "end_reason" . | first | label "end_reason" }}{{ end }}'
 
+      # Fires when: unbound drops queries, because its request list is full or the queries exceed a limit:
+      #   `discard-timeout`, `wait-limit`, `ip-ratelimit`, `sock-queue-timeout`, or the number of clients that wait for a
+      #   reply.
+      # Delay: 5m. Key: UnboundQueriesDropped.for
       # Aggregated over threads, because each has its own request list.
       - alert: UnboundQueriesDropped
         expr: >-
@@ -125,10 +134,15 @@ groups:
           runbook_url: /runbooks/UnboundQueriesDropped.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "12507" # Dropped queries
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + unbound:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *unbound-verdict
+          last_seen: *unbound-last_seen
+          last_seen_local: *unbound-last_seen_local
 
+      # Fires when: More than 10 % of unbound's responses are SERVFAIL, while it answers more than 0.2 queries per
+      #   second.
+      # Delay: 10m. Key: UnboundServfail.for
+      # Threshold: 0.1. Key: UnboundServfail
+      # Threshold: 0.2. Key: UnboundServfail.min_rate
       # Aggregated over response codes, for the ratio. Requires 0.2 queries per second, because with fewer, a single
       # failure gives a high ratio.
       - alert: UnboundServfail
@@ -154,6 +168,6 @@ groups:
           runbook_url: /runbooks/UnboundServfail.md
           dashboard_url: /d/rackwatch-dns
           dashboard_panel: "62408" # SERVFAIL rate
-          verdict: *verdict
-          last_seen: '{{ query "vector(time())" | first | value | humanizeTimestamp | printf "%.16s" }}'
-          last_seen_local: '{{ range printf "time() + unbound:rackwatch_utc_offset_seconds:last{cluster=%q}" $labels.cluster | query }}{{ slice (humanizeTimestamp .Value) 0 16 }} {{ .Labels.utc_offset }}{{ end }}'
+          verdict: *unbound-verdict
+          last_seen: *unbound-last_seen
+          last_seen_local: *unbound-last_seen_local
