@@ -12,6 +12,7 @@ import type { Preflight } from '../verdict/preflight/preflight.ts';
 import { countLostInstances, type Verdict } from '../verdict/verdict.ts';
 import { revision, version } from '../version.ts';
 import { alertMetrics, emitAlerts } from './alert-metrics.ts';
+import { emitIncidents, incidentMetrics } from './incident-metrics.ts';
 import { formatUtcOffset, utcOffsetMs } from './local-time.ts';
 import { outageMetrics } from './outage-metrics.ts';
 
@@ -123,6 +124,7 @@ const metrics = {
 /** Used to generate METRICS.md. */
 export const selfMetrics: readonly Metric[] = [
   ...Object.values(metrics),
+  ...Object.values(incidentMetrics),
   ...Object.values(alertMetrics),
   ...Object.values(outageMetrics),
 ];
@@ -182,6 +184,7 @@ export function renderSelfMetrics(input: SelfMetricsInput): Families {
 function emitCluster(emit: Emit, conclusions: Conclusions): void {
   const { emitExpectations, rebootReadiness, verdict } = conclusions;
   emitVerdict(emit, verdict);
+  emitIncidents(emit, verdict);
   const lostCount = countLostInstances(verdict);
   if (lostCount !== undefined) emit(metrics.instancesDown, {}, lostCount);
   emitExpectations(emit);

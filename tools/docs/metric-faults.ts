@@ -84,7 +84,7 @@ const informativeMetrics = `
   rackwatch_impossible_samples rackwatch_untold rackwatch_collector_duration_seconds rackwatch_snapshot_series rackwatch_insight_duration_seconds
   rackwatch_verdict rackwatch_finding_since_timestamp_seconds rackwatch_preflight_ready rackwatch_expected_things
   rackwatch_verdict_instances_down rackwatch_alert_last_seen_timestamp_seconds rackwatch_utc_offset_seconds
-  rackwatch_planned_work_end_timestamp_seconds
+  rackwatch_planned_work_end_timestamp_seconds rackwatch_incident_since_timestamp_seconds rackwatch_finding_incident_rank
 `;
 
 /** Metrics that no alert reads. Each key is the alert that reports the same fault from other metrics. */

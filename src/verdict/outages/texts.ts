@@ -37,10 +37,19 @@ function quoteError(causes: Incident['causes']): string | undefined {
   return `${subject}: ${shortenMiddle(systemMessage(error), MAX_ERROR_LENGTH)}`;
 }
 
+function titleWithoutValues({ findings, title }: Incident): string {
+  let text = title;
+  for (const finding of findings) text = text.replace(finding.text, () => stableTextOf(finding));
+  return text;
+}
+
+/** The title of any incident, in the form that an outage uses as a label. */
+export const stableTitleOf = (incident: Incident): string =>
+  shortenTitle(titleWithoutValues(incident), incident.stableWhat);
+
 export function textsOf(incident: Incident): OutageTexts {
-  const { affected, cause, causes, coincident, findings, hint = '' } = incident;
-  let { title } = incident;
-  for (const finding of findings) title = title.replace(finding.text, () => stableTextOf(finding));
+  const { affected, cause, causes, coincident, hint = '' } = incident;
+  const title = titleWithoutValues(incident);
   const shortTitle = shortenTitle(title, incident.stableWhat);
   const { action, commands, hint: rest } = adviceOf(causes, hint);
   // A full stop follows, which must not be copied with the command.
