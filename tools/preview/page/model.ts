@@ -48,6 +48,7 @@ export interface Variable {
   readonly refresh?: number;
   readonly sort?: number;
   readonly regex?: string;
+  readonly hide?: number;
 }
 
 export interface Annotation {

@@ -78,6 +78,7 @@ function variableOf(variable: Variable) {
   const {
     allValue,
     current,
+    hide = VariableHide.dontHide,
     includeAll = false,
     label,
     multi = false,
@@ -101,7 +102,7 @@ function variableOf(variable: Variable) {
   if (type === 'textbox') return new TextBoxVariable({ name, label, value });
   if (type !== 'query') throw new Error(`a variable of type ${type} cannot be drawn: ${name}`);
   return new QueryVariable({
-    ...{ allValue, datasource, includeAll, label, name, refresh, regex, sort, value },
+    ...{ allValue, datasource, hide, includeAll, label, name, refresh, regex, sort, value },
     query: query as { query: string; refId: string },
     isMulti: multi,
     defaultToAll: includeAll,
