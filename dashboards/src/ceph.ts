@@ -4,7 +4,7 @@ import { defineDashboard } from './kit/dashboard.ts';
 import { faultRow, worstFault } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
 import { bars, graph } from './kit/panels.ts';
-import { ofCluster } from './kit/query.ts';
+import { computed } from './kit/recordings.ts';
 import { job, jobsOf, memberColumn, variable } from './kit/shared.ts';
 import { table } from './kit/table.ts';
 import * as shared from './overview/ceph.ts';
@@ -71,12 +71,14 @@ const perOsd = (part: 'sum' | 'count') =>
 const perImage = (part: 'sum' | 'count') =>
   `max by (pool, image, project, name, operation) (rate(rackwatch_ceph_rbd_latency_seconds_${part}{${ofImage}}[5m]))`;
 
+const meanOfClass = computed('device_class:rackwatch_ceph_osd_operation_latency_seconds:mean5m');
+
 const osdsSlowerThanClass = bars({
   title: 'OSDs slower than their class',
   needs: 'performance counters of the OSDs',
   description: 'The ten slowest OSDs: latency as a multiple of the average of their device class.',
   queries: {
-    'osd.{{osd}} {{member}} {{operation}}': `topk(10, ${perOsd('sum')} / (${perOsd('count')} > 0) / on(device_class, operation) group_left() max by (device_class, operation) (device_class:rackwatch_ceph_osd_operation_latency_seconds:mean5m{${ofCluster}}))`,
+    'osd.{{osd}} {{member}} {{operation}}': `topk(10, ${perOsd('sum')} / (${perOsd('count')} > 0) / on(device_class, operation) group_left() max by (device_class, operation) ${meanOfClass})`,
   },
   decimals: 1,
   thresholds: steps([0, 'good'], [2, 'warning'], [4, 'bad']),

@@ -11,7 +11,7 @@ import { job, jobsOf, membersOf } from './kit/shared.ts';
 import * as ceph from './overview/ceph.ts';
 import { cpu, memory, selectedMembers } from './overview/servers.ts';
 
-const faults: FaultScope = { subjects: 'the cluster', members: 'selected', causesOnly: true };
+const faults: FaultScope = { subjects: 'the cluster', members: 'selected' };
 
 export const cluster = defineDashboard({
   name: 'cluster',

@@ -3,7 +3,8 @@ import { defineDashboard, ofKnownClusters } from './kit/dashboard.ts';
 import { line, row, top } from './kit/layout.ts';
 import { linkTo } from './kit/links.ts';
 import { bars, graph, stat, timeline } from './kit/panels.ts';
-import { firingAlerts, ofCluster, refIdOf, withClusterName } from './kit/query.ts';
+import { firingAlerts, refIdOf, withClusterName } from './kit/query.ts';
+import { ALERTS_NOTE, computed, hasRules, needsRules } from './kit/recordings.ts';
 import { job } from './kit/shared.ts';
 import { type Column, table } from './kit/table.ts';
 import { parts, verdictOf, verdictTexts } from './kit/verdict.ts';
@@ -24,12 +25,14 @@ const knownClusters = `max by (cluster) (${ofKnownClusters(`rackwatch_verdict{${
 const clusterVerdicts = `${verdicts('cluster')} or on(cluster) 0 * ${withClusterName(knownClusters)} + 2`;
 
 const countAlerts = (severity: string): string =>
-  withClusterName(`count by (cluster) (${firingAlerts(`severity="${severity}"`)}) or 0 * ${knownClusters}`);
+  withClusterName(
+    `count by (cluster) (${firingAlerts(`severity="${severity}"`)}) or 0 * max by (cluster) (${hasRules})`,
+  );
 
 const memoryOfMembers = totalMemory('cluster, member', job);
-const recordedMemory = `member:memory_used:bytes{${ofCluster}}`;
-const usedMemory = `${recordedMemory} and on (cluster, member) ${memoryOfMembers}`;
-const measuredMemory = `${memoryOfMembers} and on (cluster, member) ${recordedMemory}`;
+const usedByMember = computed('member:memory_used:bytes');
+const usedMemory = `${usedByMember} and on (cluster, member) ${memoryOfMembers}`;
+const measuredMemory = `${memoryOfMembers} and on (cluster, member) ${usedByMember}`;
 
 const memory = graph({
   title: 'RAM',
@@ -100,7 +103,8 @@ const stateOverTime = timeline({
 
 const alerts = table({
   title: 'Alerts',
-  description: 'Firing alerts in each cluster by severity.',
+  description: `Firing alerts in each cluster by severity. ${ALERTS_NOTE}`,
+  needs: needsRules,
   queries: [countAlerts('critical'), countAlerts('warning'), countAlerts('info')],
   columns: [
     clusterColumn,

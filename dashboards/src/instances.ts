@@ -4,7 +4,6 @@ import * as usage from './instances/usage.ts';
 import { defineDashboard } from './kit/dashboard.ts';
 import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
-import { ofCluster } from './kit/query.ts';
 import { job, jobsOf, variable } from './kit/shared.ts';
 import { busiestInstances } from './overview/servers.ts';
 
@@ -21,12 +20,7 @@ export const instances = defineDashboard({
   rows: [
     top(
       line(3, [worstFault(faults), 9], state.running, state.down, state.displaced, state.oomKills, state.downPorts),
-      line(
-        7,
-        busiestInstances(`${ofCluster}, project=~"$project", member=~"$member"`),
-        usage.topMemory,
-        usage.instancesByMember,
-      ),
+      line(7, busiestInstances('project=~"$project", member=~"$member"'), usage.topMemory, usage.instancesByMember),
       line(10, state.allInstances),
     ),
     row(

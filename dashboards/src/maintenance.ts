@@ -144,7 +144,7 @@ const cephRecovery = graph({
   count: true,
 });
 
-const faults: FaultScope = { subjects: 'the cluster', members: 'selected', causesOnly: true };
+const faults: FaultScope = { subjects: 'the cluster', members: 'selected' };
 
 export const maintenance = defineDashboard({
   name: 'maintenance',

@@ -4,7 +4,6 @@ import { alertTable, type FaultScope, faultRow, worstFault } from './kit/finding
 import { line, row, top } from './kit/layout.ts';
 import { linkTo } from './kit/links.ts';
 import { stat } from './kit/panels.ts';
-import { ofCluster } from './kit/query.ts';
 import { job, jobsOf } from './kit/shared.ts';
 import { parts, verdictOf, verdictTexts } from './kit/verdict.ts';
 import * as ceph from './overview/ceph.ts';
@@ -13,7 +12,7 @@ import { allMembers, busiestInstances, cpu, load, memory } from './overview/serv
 import * as services from './overview/services.ts';
 import * as traffic from './overview/traffic.ts';
 
-const faults: FaultScope = { subjects: 'the cluster', causesOnly: true };
+const faults: FaultScope = { subjects: 'the cluster' };
 
 const partStates = stat({
   title: 'Parts',
@@ -33,8 +32,8 @@ export const overview = defineDashboard({
   description: 'State of the cluster, load of its servers, Ceph, traffic, hardware and services.',
   variables: [jobsOf('rackwatch_verdict')],
   rows: [
-    top(line(3, [clusterState, 3], [worstFault(faults), 7], partStates)),
-    row('Servers', line(6, cpu('CPU', allMembers), memory('RAM', allMembers), load, busiestInstances(ofCluster))),
+    top(line(3, [clusterState, 3], [worstFault(faults), 8], partStates)),
+    row('Servers', line(6, cpu('CPU', allMembers), memory('RAM', allMembers), load, busiestInstances())),
     row('Ceph', line(6, ceph.capacity('Capacity', job), ceph.iops(job), ceph.throughput(job), ceph.latency('.*'))),
     row('Network', line(6, traffic.wan, traffic.uplink, traffic.mesh)),
     row('Hardware', line(6, hardware.temperature, hardware.fans, hardware.power, [hardware.total, 3])),

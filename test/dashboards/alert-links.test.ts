@@ -18,6 +18,9 @@ const recordings = new Map(
   readShippedRules().flatMap(({ rules }) => rules.flatMap(({ expr, record }) => (record ? [[record, expr]] : []))),
 );
 
+/** Recordings that only repeat the helpers below. */
+const SCRAPE_STATE = /^(rackwatch_scrapes:|instance:rackwatch_(scrapes|build_info):)/;
+
 /** Families that locate an alert or show whether its source answers. An alert is about them if it uses no others. */
 const HELPERS = ['ALERTS', 'up', 'rackwatch_absence_info', 'rackwatch_build_info', 'rackwatch_target_up'];
 
@@ -53,9 +56,7 @@ function familiesOf(expr: string): ReadonlySet<string> {
       families.add(family);
       expressions.push(recordings.get(family) ?? '');
     }
-  const subjects = [...families].filter(
-    (family) => !HELPERS.includes(family) && !family.startsWith('rackwatch_scrapes:'),
-  );
+  const subjects = [...families].filter((family) => !HELPERS.includes(family) && !SCRAPE_STATE.test(family));
   return new Set(subjects.length > 0 ? subjects : families);
 }
 

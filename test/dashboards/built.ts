@@ -62,6 +62,8 @@ export interface BuiltVariable {
   readonly name: string;
   readonly type: string;
   readonly definition?: string;
+  readonly regex?: string;
+  readonly skipUrlSync?: boolean;
   readonly current?: { readonly text: string; readonly value: string };
   readonly multi?: boolean;
   readonly includeAll?: boolean;
@@ -132,5 +134,5 @@ export function queryOf(name: string, title: string, values: Values = {}, refId 
   const target = targets.find((candidate) => candidate.refId === refId);
   if (!target) throw new Error(`${name} has no query ${refId} in a panel ${title}`);
   const all = Object.fromEntries(dashboard.templating.list.map((variable) => [variable.name, '.*']));
-  return substitute(target.expr, { ...all, __range: '1h', __rate_interval: '5m', ...values });
+  return substitute(target.expr, { ...all, __range: '1h', __interval: '1m', __rate_interval: '5m', ...values });
 }

@@ -25,7 +25,10 @@ const variableOf = ({ templating }: BuiltDashboard, name: string) =>
 /** Variables that select exactly one server or instance. */
 const namingVariables = ({ templating }: BuiltDashboard): readonly string[] =>
   templating.list
-    .filter(({ includeAll, name, type }) => type === 'query' && !includeAll && name !== 'cluster')
+    .filter(
+      ({ includeAll, name, skipUrlSync, type }) =>
+        type === 'query' && !includeAll && !skipUrlSync && name !== 'cluster',
+    )
     .map(({ name }) => name);
 
 describe.each(built)('%s', (name, dashboard) => {

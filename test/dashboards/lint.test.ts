@@ -77,7 +77,9 @@ test('alerts link to existing dashboards and variables', () => {
 test('links set every variable', () => {
   const linkedVariables =
     /match "\^\(([\w|]+)\)\$" \.Name/.exec(readShipped('templates/links.tmpl'))?.[1]?.split('|') ?? [];
-  const variables = built.flatMap(([, { templating }]) => templating.list.filter(({ type }) => type === 'query'));
+  const variables = built.flatMap(([, { templating }]) =>
+    templating.list.filter(({ skipUrlSync, type }) => type === 'query' && !skipUrlSync),
+  );
   const names = new Set(variables.map(({ name }) => name).filter((name) => name !== 'job'));
   // No alert has this label.
   names.delete('probe');
@@ -130,7 +132,9 @@ describe.each(built)('%s', (_, dashboard) => {
   });
 
   test('takes the values of variables from series that its panels show', () => {
-    for (const { definition = '' } of list.filter(({ name, type }) => type === 'query' && name !== 'cluster')) {
+    for (const { definition = '' } of list.filter(
+      ({ name, type }) => type === 'query' && !['cluster', 'recorded'].includes(name),
+    )) {
       const { label, series } = readLabelValues(definition);
       const { labels, problems } = labelsOf(substitute(series, anyValues(dashboard)), catalogue);
       expect(problems, definition).toEqual([]);
@@ -150,8 +154,8 @@ describe.each(built)('%s', (_, dashboard) => {
     expect(new Set(titles).size).toBe(titles.length);
   });
 
-  test('no query returns a constant without data, except for the numbers of alerts', () => {
-    const withConstant = targets.filter(({ expr }) => /\bvector\s*\(/.test(expr) && !countsAlerts(expr));
+  test('no query returns a constant without data', () => {
+    const withConstant = targets.filter(({ expr }) => /\bvector\s*\(/.test(expr));
     expect(withConstant.map(({ panel }) => panel.title)).toEqual([]);
   });
 
@@ -165,7 +169,8 @@ describe.each(built)('%s', (_, dashboard) => {
   test.each(targets.map((target) => [`${target.panel.title} ${target.refId}`, target] as const))(
     '%s has valid queries',
     (_title, target) => {
-      const expression = substitute(target.expr, anyValues(dashboard));
+      // No series has the label `recorded`, on purpose.
+      const expression = substitute(target.expr.replaceAll(', recorded=~"$recorded"', ''), anyValues(dashboard));
       const { labels, problems } = labelsOf(expression, catalogue);
       expect(problems).toEqual([]);
       const legend = [...(target.legendFormat ?? '').matchAll(/\{\{(\w+)\}\}/g)].map(([, label]) => label ?? '');
@@ -174,15 +179,25 @@ describe.each(built)('%s', (_, dashboard) => {
       expect(target.datasource?.uid).toBe(datasource.uid);
       expect([target.range ?? false, target.instant ?? false].filter(Boolean)).toHaveLength(1);
       expect(unfilteredSelectorsIn(target.expr)).toEqual([]);
-      // Panels over a long range must not skip samples between two points.
-      if (target.range) expect(target.expr).not.toMatch(/(?:rate|irate)\([^[]*\[(?!\$__rate_interval)/);
+      // Panels over a long range must not skip samples between two points, unless they show the value of a recording.
+      if (target.range) expect(fixedRatesIn(target.expr).filter((rate) => !recordedRates.has(rate))).toEqual([]);
     },
   );
 });
 
-/** Prometheus creates `ALERTS` itself, so their number is known while rackwatch is down. */
-const countsAlerts = (expression: string): boolean =>
-  /^count\(\(ALERTS\{[^}]*\}( or ALERTS\{[^}]*\})*\)\) or vector\(0\)$/.test(expression);
+/** Rates with a constant window, as `family[window]`. */
+const fixedRatesIn = (expression: string): string[] =>
+  [...expression.matchAll(/rate\(([^[{]*)[^[]*(\[(?!\$__rate_interval)[^\]]*\])/g)].map(
+    ([, family, window]) => `${family}${window}`,
+  );
+
+const recordedRates = new Set(
+  readShippedRules().flatMap(({ rules }) =>
+    rules.flatMap(({ expr, record }) =>
+      record?.includes(':rate') || /(ratio|mean)5m$/.test(record ?? '') ? fixedRatesIn(expr) : [],
+    ),
+  ),
+);
 
 function problemsOf(panel: BuiltPanel): string[] {
   const defaults = panel.fieldConfig?.defaults ?? {};
@@ -211,6 +226,7 @@ const countersWithoutTotal = new Set([
 /** The range or the subquery that has the samples of a selector. */
 function rangeOf(node: SyntaxNode): SyntaxNode | undefined {
   const { parent } = node;
+  if (parent?.name === 'MatrixSelector' && parent.parent?.name === 'StepInvariantExpr') return parent.parent;
   if (parent?.name === 'MatrixSelector' || parent?.name === 'SubqueryExpr') return parent;
   const isFiltered = parent?.name === 'ParenExpr' || (parent?.getChild('Unless') && parent.from === node.from);
   return parent && isFiltered ? rangeOf(parent) : undefined;
@@ -221,7 +237,8 @@ function misusedRatesIn(expression: string): string[] {
   const problems: string[] = [];
   parser.parse(expression).iterate({
     enter: ({ from, name, node, to }) => {
-      if (name !== 'VectorSelector') return;
+      // This counter also shows which hosts have a node_exporter.
+      if (name !== 'VectorSelector' || /cpu="0", mode="idle"/.test(expression.slice(from, to))) return;
       const metrics = seriesOf(node, (part) => expression.slice(part.from, part.to));
       const isCounter = metrics.some(
         (metric) =>
@@ -253,7 +270,7 @@ const gauges = new Set([
  */
 function unfilteredSelectorsIn(expression: string): string[] {
   const unfiltered: string[] = [];
-  const validExpression = expression.replaceAll(/\$__(rate_interval|range)/g, '5m').replaceAll('$price', '1');
+  const validExpression = expression.replaceAll(/\$__(rate_interval|interval|range)/g, '5m').replaceAll('$price', '1');
   parser.parse(validExpression).iterate({
     enter: ({ from, name, to }) => {
       if (name !== 'VectorSelector') return;

@@ -12,4 +12,4 @@ datasources:
     editable: false
     jsonData:
       httpMethod: POST
-      timeInterval: 15s # the scrape interval of alerts/prometheus.yml: $__rate_interval is four of them at least
+      timeInterval: 15s # the scrape interval of alerts/prometheus.yml

@@ -1,6 +1,7 @@
 import { badAbove0, warningAbove0 } from '../kit/colors.ts';
 import { stat } from '../kit/panels.ts';
 import { firingAlerts, orZero } from '../kit/query.ts';
+import { ALERTS_NOTE, hasRules, needsRules } from '../kit/recordings.ts';
 import { job } from '../kit/shared.ts';
 
 export const unreachableTargets = stat({
@@ -14,9 +15,10 @@ export const unreachableTargets = stat({
 export const criticalAlerts = stat({
   title: 'Critical alerts',
   details: 'Alerts',
-  description: 'Firing alerts with severity critical.',
+  description: `Firing alerts with severity critical. ${ALERTS_NOTE}`,
+  needs: needsRules,
   queries: {
-    critical: `count(${firingAlerts('severity="critical"')}) or vector(0)`,
+    critical: orZero(`count(${firingAlerts('severity="critical"')})`, hasRules),
   },
   thresholds: badAbove0,
 });
@@ -24,8 +26,9 @@ export const criticalAlerts = stat({
 export const warnings = stat({
   title: 'Warnings',
   details: 'Alerts',
-  description: 'Firing alerts with severity warning.',
-  queries: { warning: `count(${firingAlerts('severity="warning"')}) or vector(0)` },
+  description: `Firing alerts with severity warning. ${ALERTS_NOTE}`,
+  needs: needsRules,
+  queries: { warning: orZero(`count(${firingAlerts('severity="warning"')})`, hasRules) },
   thresholds: warningAbove0,
 });
 

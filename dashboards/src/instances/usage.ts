@@ -1,7 +1,8 @@
 import { usedMemory } from '../../../src/checks/instances/usage-queries.ts';
 import { steps } from '../kit/colors.ts';
 import { bars, graph } from '../kit/panels.ts';
-import { highestSeries, ofCluster, orNone } from '../kit/query.ts';
+import { highestSeries, orNone } from '../kit/query.ts';
+import { recordedOrComputed } from '../kit/recordings.ts';
 import { isAnswering, lxdOrIncus } from '../kit/shared.ts';
 import { cpuLimit, cpuUsed, diskUsed, memoryUsed, ofProject, ofSelectedMembers, selected } from './selectors.ts';
 
@@ -71,11 +72,14 @@ export const memoryByProject = graph({
   stacked: true,
 });
 
+const trafficByProject = (direction: 'receive' | 'transmit'): string =>
+  `8 * max by (project) ${recordedOrComputed(`project:network_${direction}_bytes:rate5m`, 'project=~"$project"')}`;
+
 export const receivedByProject = graph({
   title: 'Received by project',
   description: 'Traffic to the instances of each project.',
   queries: {
-    '{{project}}': `8 * max by (project) (project:network_receive_bytes:rate5m{${ofCluster}, project=~"$project"})`,
+    '{{project}}': trafficByProject('receive'),
   },
   lines: true,
   unit: 'bps',
@@ -85,7 +89,7 @@ export const sentByProject = graph({
   title: 'Sent by project',
   description: 'Traffic from the instances of each project.',
   queries: {
-    '{{project}}': `8 * max by (project) (project:network_transmit_bytes:rate5m{${ofCluster}, project=~"$project"})`,
+    '{{project}}': trafficByProject('transmit'),
   },
   lines: true,
   unit: 'bps',

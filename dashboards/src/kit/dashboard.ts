@@ -1,3 +1,4 @@
+import type { Builder } from '@grafana/grafana-foundation-sdk/cog';
 import {
   AnnotationQueryBuilder,
   ConstantVariableBuilder,
@@ -7,6 +8,8 @@ import {
   DatasourceVariableBuilder,
   QueryVariableBuilder,
   TextBoxVariableBuilder,
+  VariableHide,
+  type VariableModel,
   VariableRefresh,
   VariableSort,
 } from '@grafana/grafana-foundation-sdk/dashboard';
@@ -14,17 +17,8 @@ import { panelsOf } from './grid.ts';
 import type { Row } from './layout.ts';
 import { type DashboardName, menuOf, titles } from './links.ts';
 import { datasource, firingAlerts, ofCluster, withClusterName } from './query.ts';
-
-export interface Variable {
-  readonly name: string;
-  readonly label: string;
-  /** `label_values(metric, label)`, with preceding variables as selectors. */
-  readonly values: string;
-  /** Extracts the value from each query result. */
-  readonly regex?: string;
-  /** Allows several values and "All"; otherwise exactly one. */
-  readonly multi: boolean;
-}
+import { recordedQuery } from './recordings.ts';
+import { job, type Variable } from './shared.ts';
 
 interface DashboardOptions {
   /** Must not change, because links and alerts use it in the UID: `rackwatch-cluster`. */
@@ -50,6 +44,7 @@ export function defineDashboard(options: DashboardOptions): Dashboard {
   const variableNames = ['datasource', 'cluster', ...[...variables, ...inputs].map((variable) => variable.name)];
   const panels = panelsOf({ name, rows, variables: variableNames });
   const hasRunbooks = JSON.stringify(panels).includes('${runbooks}');
+  const readsRecordings = JSON.stringify(panels).includes('$recorded');
   const builder = new DashboardBuilder(`rackwatch / ${titles[name]}`)
     .uid(`rackwatch-${name}`)
     .description(description)
@@ -66,6 +61,7 @@ export function defineDashboard(options: DashboardOptions): Dashboard {
       ...inputs.map(({ label, name: inputName, value }) =>
         new TextBoxVariableBuilder(inputName).label(label).defaultValue(value).current({ text: value, value }),
       ),
+      ...(readsRecordings ? [recordedVariable()] : []),
       ...(hasRunbooks ? [new ConstantVariableBuilder('runbooks').label('Runbooks').value(RUNBOOKS)] : []),
     ])
     .annotations(annotations());
@@ -89,6 +85,18 @@ const clusterVariable = () =>
     regex: '/cluster="([^"]+)"/',
     multi: false,
   });
+
+/** See `recordedOrComputed`. It depends on the time range, so links must not carry it. */
+function recordedVariable(): Builder<VariableModel> {
+  const variable = createVariable({
+    name: 'recorded',
+    label: 'Recorded',
+    values: `query_result(${recordedQuery})`,
+    regex: '/recorded="([^"]+)"/',
+    multi: false,
+  }).hide(VariableHide.HideVariable);
+  return { build: () => ({ ...variable.build(), skipUrlSync: true }) };
+}
 
 function createVariable({ label, multi, name, regex, values }: Variable): QueryVariableBuilder {
   const variable = new QueryVariableBuilder(name)
@@ -116,15 +124,19 @@ const annotation = (name: string, color: string, expr: string, text: string) =>
     .titleFormat(name)
     .textFormat(text);
 
-const alertAnnotation = (name: string, color: string, severity: string) =>
-  annotation(
+/** Outages come from rackwatch itself, so they have their titles, and need no rule files. */
+function alertAnnotation(name: string, color: string, severity: string): AnnotationQueryBuilder {
+  const outages = `max by (title) (rackwatch_outage_info{${job}, urgency="${severity}", until=""})`;
+  const alerts = `max by (alertname, member) (${firingAlerts(`alertname!="Outage", severity="${severity}"`)})`;
+  return annotation(
     name,
     color,
-    `max by (alertname, member) (${firingAlerts(`severity="${severity}"`)})`,
-    '{{alertname}} {{member}}',
+    `${outages} or label_join(${alerts}, "title", " ", "alertname", "member")`,
+    '{{title}}',
   );
+}
 
-/** Grafana shades a graph once for each alert. Warnings are off at first, because a dead server causes dozens. */
+/** Grafana shades a graph once for each alert. Warnings are off at first, because they can last for days. */
 const annotations = (): AnnotationQueryBuilder[] => [
   annotation('Maintenance', 'blue', `max by (member) (rackwatch_member_maintenance{${ofCluster}}) == 1`, '{{member}}'),
   alertAnnotation('Critical', 'red', 'critical'),

@@ -3,14 +3,23 @@ import type { PanelDefinition } from './definition.ts';
 import { collapsed, type Line, line, type Row } from './layout.ts';
 import { stat } from './panels.ts';
 import { firingAlerts, orNoRow } from './query.ts';
+import { ALERTS_NOTE, hasRules, needsRules } from './recordings.ts';
 import { alertColumn, job, memberColumn, memberOrNone } from './shared.ts';
 import { table } from './table.ts';
 
 export const FAULTS_TITLE = 'Faults';
 
 const THING = 'cluster, check, thing';
-const isEffect = `on(${THING}) rackwatch_finding_cause_info{${job}}`;
+const PROCESS = 'cluster, job, instance';
+const INCIDENT = `${PROCESS}, incident`;
+const ACTIVE = 'broken|degraded|unknown';
+
+const causeLinks = `rackwatch_finding_cause_info{${job}}`;
+const incidentRanks = `rackwatch_finding_incident_rank{${job}}`;
 const since = `max by (${THING}) (rackwatch_finding_since_timestamp_seconds{${job}}) * 1000`;
+
+const incidentsSince = (states: string): string =>
+  `1000 * rackwatch_incident_since_timestamp_seconds{${job}, state=~"${states}"}`;
 
 const findingsOf = (selector: string, states: string, labels: string): string =>
   `max by (${THING}, ${labels}) (rackwatch_finding{${selector}, state=~"${states}"})`;
@@ -27,8 +36,6 @@ export interface FaultScope {
   readonly checks?: { readonly pattern: string; readonly isRead: string };
   /** Whether the variable `member` selects any number of members, or exactly one. */
   readonly members?: 'selected' | 'one';
-  /** Whether to omit faults that are caused by another fault. */
-  readonly causesOnly?: boolean;
 }
 
 function selectorOf({ members }: FaultScope, matcher: string | undefined): string {
@@ -39,34 +46,54 @@ function selectorOf({ members }: FaultScope, matcher: string | undefined): strin
 const ofPart = ({ part }: FaultScope) => part && `part="${part}"`;
 const ofChecks = ({ checks }: FaultScope) => checks && `check=~"${checks.pattern}"`;
 
-/** The cause of a fault can be a maintenance, which is no fault. Its effects are shown then. */
-const causesAmong = (faults: string): string => `(${faults} unless ${isEffect} or on() ${faults})`;
-
 const verdictOfScope = ({ part = 'cluster' }: FaultScope, states: string): string =>
   `rackwatch_verdict{${job}, part="${part}", state=~"${states}"} == 1`;
 
-/** A table of the current findings with their start times. The name of each check links to its runbook. */
+/** Copies the labels `check` and `thing` from one prefix to another. */
+const copyThing = (expr: string, from: string, to: string): string =>
+  `label_join(label_join(${expr}, "${to}check", "", "${from}check"), "${to}thing", "", "${from}thing")`;
+
+/** Replaces each effect with its cause, which can be in another part. An effect of an accepted fault stays. */
+function causesOf(faults: string): string {
+  const all = findingsOf(job, ACTIVE, 'name, member');
+  const explained = `(${causeLinks} and on(cluster, cause_check, cause_thing) ${copyThing(all, '', 'cause_')})`;
+  const links = `group by (cluster, cause_check, cause_thing) (${causeLinks} and on(${THING}) ${faults})`;
+  return `(${faults} unless on(${THING}) ${explained} or ${all} and on(${THING}) ${copyThing(links, 'cause_', '')})`;
+}
+
+/**
+ * The start of each finding, with the state and title of its incident. Data from before release 0.8 have no incidents.
+ * `topk` prevents duplicates, because replicas can disagree, and old titles linger after a restart of Prometheus.
+ */
+function describeFindings(): string {
+  const incidents = `topk by (${INCIDENT}) (1, ${incidentsSince('.+')})`;
+  const titled = `max by (${THING}, state, title) (0 * ${incidentRanks} + on(${INCIDENT}) group_left(state, title) ${incidents})`;
+  const untitled = `${findingsOf(job, ACTIVE, 'state')} * on(${THING}) group_left() ${since}`;
+  return `topk by (${THING}) (1, ${titled} or on(${THING}) ${untitled})`;
+}
+
+/** A table of the current causes with their incidents. The name of each check links to its runbook. */
 function faultTable(scope: FaultScope): PanelDefinition {
-  const matching = (matcher: string | undefined) =>
-    findingsOf(selectorOf(scope, matcher), 'broken|degraded|unknown', 'name, member, state');
+  const matching = (matcher: string | undefined) => findingsOf(selectorOf(scope, matcher), ACTIVE, 'name, member');
   const faults = scope.checks
     ? `(${matching(ofPart(scope))} or ${matching(ofChecks(scope))})`
     : matching(ofPart(scope));
-  const shown = scope.causesOnly ? causesAmong(faults) : faults;
+  const rows = `${causesOf(faults)} * on(${THING}) group_left(state, title) ${describeFindings()}`;
   return table({
     title: FAULTS_TITLE,
-    description: `Current faults of ${scope.subjects}${scope.causesOnly ? ', without the faults that result from them' : ''}.`,
-    queries: [orNoRow(`${shown} * on(${THING}) group_left() ${since}`, verdictOfScope(scope, '.+'), 'name')],
+    description: `Current faults of ${scope.subjects}, except accepted ones. If a fault results from another one, the table shows only that cause.`,
+    queries: [orNoRow(rows, verdictOfScope(scope, '.+'), 'name')],
     columns: [
-      { field: 'state', title: 'State' },
-      { field: 'name', title: 'Name', width: 420 },
+      { field: 'state', title: 'State', width: 100 },
+      { field: 'name', title: 'Name', width: 200 },
+      { field: 'title', title: 'Incident', width: 620 },
       { ...alertColumn, field: 'check', title: 'Fault' },
       memberColumn,
       {
         field: 'Value',
         title: 'Since',
         unit: 'dateTimeFromNow',
-        width: 140,
+        width: 120,
         mappings: dashForZero,
       },
     ],
@@ -78,38 +105,60 @@ function faultTable(scope: FaultScope): PanelDefinition {
 export const faultRow = (scope: FaultScope, ...lines: readonly Line[]): Row =>
   collapsed(FAULTS_TITLE, line(7, faultTable(scope)), ...lines);
 
-const marks = { broken: '✗', degraded: '△', unknown: '?' } as const;
+/** The worst first. */
+const looks = [
+  { state: 'broken', mark: '✗', color: colors.bad },
+  { state: 'degraded', mark: '△', color: colors.warning },
+  { state: 'unknown', mark: '?', color: colors.unknown },
+  { state: 'maintenance', mark: '⚒', color: colors.neutral },
+  { state: 'accepted', mark: 'Accepted:', color: colors.unknown },
+] as const;
 
-/** A tile with the name and start of the worst fault: by state, then causes before effects, then the oldest. */
+/** Larger than any time in milliseconds, so that one number can hold both a rank and a time. */
+const RANK_STEP = '1e13';
+
+const withMark = (expr: string, mark: string): string => `label_replace(${expr}, "mark", "${mark}", "", "")`;
+
+/** The first card in the web UI that has one of these findings. If replicas disagree, the worst state wins. */
+function firstIncident(selector: string): string {
+  const findings = `rackwatch_finding{${selector}, state!="info"}`;
+  const first = `bottomk by (${PROCESS}) (1, ${incidentRanks} and on(${THING}) ${findings})`;
+  const byState = looks.map(({ mark, state }, rank) =>
+    withMark(`${rank} * ${RANK_STEP} + ${incidentsSince(state)}`, mark),
+  );
+  return `bottomk(1, (${byState.join(' or ')}) and on(${INCIDENT}) ${first}) % ${RANK_STEP}`;
+}
+
+/** For data from before release 0.8: the worst finding by state, then causes before effects, then the oldest. */
+function worstFinding(selector: string): string {
+  const byState = looks
+    .filter(({ state }) => ACTIVE.includes(state))
+    .map(({ mark, state }, rank) => withMark(`${2 * rank + 2} * ${findingsOf(selector, state, 'name')}`, mark));
+  const faults = `(${byState.join(' or ')})`;
+  const ranks = `(${faults} unless on(${THING}) ${causeLinks} or ${faults} + 1)`;
+  const worst = `bottomk(1, ${RANK_STEP} * ${ranks} + on(${THING}) group_left() ${since}) % ${RANK_STEP}`;
+  return `label_join(${worst}, "title", ": ", "name", "check")`;
+}
+
+/** A tile with the title and start of the worst incident that affects the scope. */
 export function worstFault(scope: FaultScope): PanelDefinition {
   const selector = selectorOf(scope, ofChecks(scope) ?? ofPart(scope));
-  const byState = Object.entries(marks).map(
-    ([state, mark], rank) =>
-      `label_replace(${2 * rank + 2} * ${findingsOf(selector, state, 'name')}, "mark", "${mark}", "", "")`,
-  );
-  const faults = `(${byState.join(' or ')})`;
-  const ranks = `(${faults} unless ${isEffect} or ${faults} + 1)`;
-  const worst = `bottomk(1, 1e13 * ${ranks} + on(${THING}) group_left() ${since}) % 1e13`;
-  const named = `label_join(label_join(${worst}, "fault", ": ", "name", "check"), "fault", " ", "mark", "fault")`;
-  // Faults outside the scope, and maintenance, can be the reason for another state than ok.
+  const named = `label_join(${firstIncident(selector)} or on() ${worstFinding(selector)}, "fault", " ", "mark", "title")`;
+  // Faults outside the scope can be the reason for another state than ok.
   const isKnown = verdictOfScope(scope, 'ok|degraded|broken');
   const withoutFault = `0 * max(${scope.checks ? `${isKnown} and on() ${scope.checks.isRead}` : isKnown})`;
   return stat({
     title: 'Worst fault',
-    description: `Name and start of the most severe fault. Click it to see all faults of ${scope.subjects}.`,
+    description: `Title and start of the most severe incident that affects ${scope.subjects}, as in the web UI. Click it to see all faults.`,
     details: FAULTS_TITLE,
     queries: {
       '{{fault}}': `${named} or on() label_replace(${withoutFault}, "fault", " ", "", "")`,
     },
     unit: 'dateTimeFromNow',
     mappings: texts({ value: 0, text: '✓ No faults', color: 'good' }),
-    styles: {
-      '/^✗.*/': { color: colors.bad },
-      '/^△.*/': { color: colors.warning },
-      '/^[?].*/': { color: colors.unknown },
-    },
+    styles: Object.fromEntries(looks.map(({ color, mark }) => [`/^${mark.replace('?', '[?]')}.*/`, { color }])),
     showNames: true,
-    textSizes: { name: 16, value: 22 },
+    textSizes: { name: 14, value: 16 },
   });
 }
 
@@ -117,11 +166,12 @@ export function worstFault(scope: FaultScope): PanelDefinition {
 export const alertTable = (ofMember = false): PanelDefinition =>
   table({
     title: 'Alerts',
-    description: `Firing alerts${ofMember ? ' of this server' : ''}, except alerts that only mute others.`,
+    description: `Firing alerts${ofMember ? ' of this server' : ''}, except alerts that only mute others. ${ALERTS_NOTE}`,
+    needs: needsRules,
     queries: [
       orNoRow(
         `max by (alertname, severity, member, component) (${firingAlerts(`${ofMember ? 'member="$member", ' : ''}severity=~"critical|warning|info"`)})`,
-        `rackwatch_build_info{${job}}`,
+        hasRules,
         'severity',
       ),
     ],

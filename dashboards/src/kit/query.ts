@@ -40,7 +40,23 @@ export const highestSeries = (count: number, expr: string, labels: string, maxim
 export const preferring = (preferred: string, selector: string, fallback: string, labels = ''): string =>
   `(${preferred} or ${fallback} unless on(${labels}) ${lastInRange(selector)})`;
 
-export const lastInRange = (selector: string): string => `last_over_time(${selector}[$__range] @ end())`;
+/** @param series a selector, or an expression in parentheses */
+export const lastInRange = (series: string): string =>
+  series.startsWith('(') ? overRange('last', series) : `last_over_time(${series}[$__range] @ end())`;
+
+/** Evaluates all selectors at the end of the time range. Each must have braces. */
+const atEnd = (expr: string): string => expr.replaceAll(/\}(\[\w+\])?/g, '$& @ end()');
+
+/** A series that began after the last step of a subquery has no sample in it, so its current value is used. */
+const orCurrent = (summary: string, expr: string): string => `(${summary} or ${atEnd(expr)})`;
+
+/** Summarizes an expression in parentheses over the time range, at the steps of the graph. */
+export const overRange = (summary: 'last' | 'max' | 'sum', expr: string): string =>
+  orCurrent(`${summary}_over_time(${expr}[$__range:$__interval] @ end())`, expr);
+
+/** The step is fixed, so that the result does not depend on the width of the panel. */
+export const percentile95 = (expr: string): string =>
+  orCurrent(`quantile_over_time(0.95, ${expr}[$__range:1m] @ end())`, expr);
 
 export const refIdOf = (index: number): string => String.fromCharCode(65 + index);
 
@@ -62,9 +78,12 @@ export const instantTargets = (queries: Queries) =>
 export const tableTargets = (queries: readonly string[]) =>
   queries.map((expr, index) => createTarget(expr, index).format(PromQueryFormat.Table).instant());
 
-/** Firing alerts of the cluster. Alerts without `cluster` need the label `component`, to exclude unrelated rules. */
+/**
+ * Firing alerts of the cluster, except those that are only a part of another problem. Alerts without `cluster` need the
+ * label `component`, to exclude unrelated rules.
+ */
 export const firingAlerts = (matchers: string): string =>
-  `(ALERTS{cluster=~"$cluster", cluster!="", alertstate="firing", ${matchers}} or ALERTS{cluster="", component!="", alertstate="firing", ${matchers}})`;
+  `(ALERTS{cluster=~"$cluster", cluster!="", alertstate="firing", explained!="true", ${matchers}} or ALERTS{cluster="", component!="", alertstate="firing", explained!="true", ${matchers}})`;
 
 /**
  * Selects the cluster, and series without the label `cluster`. If the label is set by `external_labels`, only alerts

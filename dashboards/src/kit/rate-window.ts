@@ -1,26 +1,19 @@
-// A counter that is updated less often than it is scraped has steps, and its rate over a short window is a square wave.
-// Grafana computes `$__rate_interval` as max(interval + scrape interval, 4 × scrape interval), where `interval` is at
-// least the minimum interval of the panel. The minimum step of a query replaces the scrape interval in this formula.
+// Grafana computes `$__rate_interval` as max(step + scrape interval, 4 × scrape interval). It assumes a scrape interval of
+// 15 s unless the data source has another one, but Prometheus scrapes every minute by default. A window with fewer than
+// two samples has no rate. The minimum step of a query replaces the scrape interval in this formula, so the windows
+// below don't depend on the settings of the data source.
 
-const hasRateOf = (families: string, queries: string): boolean =>
-  new RegExp(`rate\\((${families})\\w*\\{[^}]*\\}\\[\\$__rate_interval\\]`).test(queries);
+/** Gives a window of four minutes. That also smooths counters that a system updates less often than they are scraped. */
+const MIN_STEP = '1m';
 
-/**
- * For counters whose age varies by some seconds. The rate stays above 70 % of its peak if the window is six times as
- * long. A minimum step would hide longer scrape intervals from Grafana, and leave the graph empty.
- */
-export function minIntervalOf(queries: string): string | undefined {
-  // Probes run at most every 30 s.
-  if (hasRateOf('rackwatch_probe_', queries)) return '3m';
-  // Ceph's manager caches its page for 15 s, and the others are read at most every 15 s.
-  if (hasRateOf('rackwatch_ceph_|unbound_|haproxy_|nginx_', queries)) return '90s';
-  // LXD and Incus cache their metrics for 8 s, and Open vSwitch updates its statistics every 5 s.
-  return hasRateOf('lxd_|incus_|ovn_', queries) ? '1m' : undefined;
-}
+/** NSD and switches are read every 60 to 120 s, depending on the scrape interval. Eight minutes contain three reads. */
+const MIN_STEP_OF_SLOW_SOURCES = '2m';
 
-/**
- * For NSD and switches, which are read at the first scrape after a minute: every 60 to 120 s, depending on the scrape
- * interval. The window of 8 minutes contains at least three reads.
- */
+const RATE_OF_SLOW_SOURCE = /rate\((nsd_|if[A-Z]|dot3)\w*\{[^}]*\}\[\$__rate_interval\]/;
+
+/** Gives the other queries of a panel the same step as its rates. */
+export const minIntervalOf = (queries: string): string | undefined =>
+  queries.includes('$__rate_interval') ? MIN_STEP : undefined;
+
 export const minStepOf = (query: string): string | undefined =>
-  hasRateOf('nsd_|if[A-Z]|dot3', query) ? '2m' : undefined;
+  RATE_OF_SLOW_SOURCE.test(query) ? MIN_STEP_OF_SLOW_SOURCES : minIntervalOf(query);

@@ -1,5 +1,4 @@
 import { steps, texts } from './colors.ts';
-import type { Variable } from './dashboard.ts';
 import { linkTo } from './links.ts';
 import { ofCluster } from './query.ts';
 import type { Column } from './table.ts';
@@ -35,6 +34,17 @@ export const lxdOrIncus = (
   window: string,
 ): string =>
   `(${rangeFunction}(lxd_${family}{${matchers}}[${window}]) or ${rangeFunction}(incus_${family}{${matchers}}[${window}]))`;
+
+export interface Variable {
+  readonly name: string;
+  readonly label: string;
+  /** `label_values(metric, label)`, with preceding variables as selectors. */
+  readonly values: string;
+  /** Extracts the value from each query result. */
+  readonly regex?: string;
+  /** Allows several values and "All"; otherwise exactly one. */
+  readonly multi: boolean;
+}
 
 /** The variable `job`, with values from a metric that the dashboard shows. */
 export const jobsOf = (metric: string): Variable => ({

@@ -1,19 +1,23 @@
 import { steps, upOrDown } from '../kit/colors.ts';
 import { graph } from '../kit/panels.ts';
-import { highestSeries, ofCluster } from '../kit/query.ts';
+import { highestSeries, overRange, percentile95 } from '../kit/query.ts';
+import { computed } from '../kit/recordings.ts';
 import { job, memberColumn, ofMembers } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 import { portsByRole } from '../switch/selectors.ts';
 
 const usageSteps = steps([0, 'good'], [0.7, 'warning'], [0.9, 'bad']);
-const utilization = `max by (member, device, role) (member_device:link_utilization:ratio5m{${ofCluster}, member=~"$member"})`;
+const ofLinks = computed('member_device:link_utilization:ratio5m', 'member=~"$member"');
+const utilization = `max by (member, device, role) ${ofLinks}`;
+const received = computed('role:link_receive_bytes:rate5m');
+const sent = computed('role:link_transmit_bytes:rate5m');
 
 export const receivedByRole = graph({
   title: 'Received by role',
   description:
     'Traffic of all members by role of the link, and traffic at the switch ports with this role. `wan` is the traffic that the provider counts.',
   queries: {
-    '{{role}}': `8 * max by (role) (role:link_receive_bytes:rate5m{${ofCluster}})`,
+    '{{role}}': `8 * max by (role) ${received}`,
     '{{role}} at the switch': portsByRole('ifHCInOctets', job),
   },
   lines: true,
@@ -25,7 +29,7 @@ export const sentByRole = graph({
   description:
     'Traffic of all members by role of the link, and traffic at the switch ports with this role. `wan` is the traffic that the provider counts.',
   queries: {
-    '{{role}}': `8 * max by (role) (role:link_transmit_bytes:rate5m{${ofCluster}})`,
+    '{{role}}': `8 * max by (role) ${sent}`,
     '{{role}} at the switch': portsByRole('ifHCOutOctets', job),
   },
   lines: true,
@@ -35,10 +39,7 @@ export const sentByRole = graph({
 export const percentile = table({
   title: '95th percentile',
   description: '95th percentile of the traffic in the selected time range, which providers use for billing.',
-  queries: [
-    `8 * max by (role) (quantile_over_time(0.95, role:link_receive_bytes:rate5m{${ofCluster}}[$__range]))`,
-    `8 * max by (role) (quantile_over_time(0.95, role:link_transmit_bytes:rate5m{${ofCluster}}[$__range]))`,
-  ],
+  queries: [`8 * max by (role) ${percentile95(received)}`, `8 * max by (role) ${percentile95(sent)}`],
   columns: [
     { field: 'role', title: 'Role' },
     { field: 'Value #A', title: 'Received', unit: 'bps', decimals: 1 },
@@ -76,12 +77,7 @@ export const busiestLinks = graph({
   title: 'Busiest links',
   description: 'Usage of the busier direction, for the five links with the highest peak in the time range.',
   queries: {
-    '{{member}} {{device}}': highestSeries(
-      5,
-      utilization,
-      'member, device, role',
-      `max_over_time(member_device:link_utilization:ratio5m{${ofCluster}, member=~"$member"}[$__range] @ end())`,
-    ),
+    '{{member}} {{device}}': highestSeries(5, utilization, 'member, device, role', overRange('max', ofLinks)),
   },
   lines: true,
   unit: 'percentunit',

@@ -1,7 +1,8 @@
 import { accents } from '../kit/colors.ts';
 import type { PanelDefinition } from '../kit/definition.ts';
 import { graph } from '../kit/panels.ts';
-import { ofCluster, preferring } from '../kit/query.ts';
+import { preferring } from '../kit/query.ts';
+import { computed } from '../kit/recordings.ts';
 import { job } from '../kit/shared.ts';
 import type { Styles } from '../kit/styles.ts';
 import { classUsage, FULL, NEARFULL, usedSteps } from '../storage/selectors.ts';
@@ -56,7 +57,7 @@ export const throughput = (pools: string): PanelDefinition =>
 /** @param classes regular expression */
 export function latency(classes: string): PanelDefinition {
   const ofClasses = `device_class=~"${classes}"`;
-  const mean = `device_class:rackwatch_ceph_osd_operation_latency_seconds:mean5m{${ofCluster}, ${ofClasses}}`;
+  const mean = computed('device_class:rackwatch_ceph_osd_operation_latency_seconds:mean5m', ofClasses);
   const commit = `avg by (device_class) (max by (osd, device_class) (rackwatch_ceph_osd_commit_latency_seconds{${job}, ${ofClasses}}))`;
   return graph({
     title: 'Latency',

@@ -1,19 +1,23 @@
 import { accents } from '../kit/colors.ts';
 import type { PanelDefinition } from '../kit/definition.ts';
 import { graph } from '../kit/panels.ts';
-import { ofCluster, preferring } from '../kit/query.ts';
+import { percentile95, preferring } from '../kit/query.ts';
+import { computed } from '../kit/recordings.ts';
+import { job } from '../kit/shared.ts';
 
 type Direction = 'receive' | 'transmit';
 
 const atMembers = (direction: Direction, role: string): string =>
-  `role:link_${direction}_bytes:rate5m{${ofCluster}, role="${role}"}`;
-const atSwitch = (direction: Direction): string => `role:switch_${direction}_bytes:rate8m{${ofCluster}, role="wan"}`;
+  computed(`role:link_${direction}_bytes:rate5m`, `role="${role}"`);
 
-/** The mean removes the ripple of a recording whose window contains sometimes one read more. */
-const bits = (series: string): string => `8 * max(avg_over_time(${series}[2m]))`;
-const percentile = (series: string): string => `8 * max(quantile_over_time(0.95, ${series}[$__range] @ end()))`;
+const wanPorts = `switch_port_info{${job}, role="wan"}`;
+const atSwitch = (direction: Direction): string =>
+  `(${computed(`role:switch_${direction}_bytes:rate8m`)} and on(role) ${wanPorts})`;
 
-/** @param queryOf applies `show` to the recorded bytes per second of one direction */
+const bits = (series: string): string => `8 * max(${series})`;
+const percentile = (series: string): string => bits(percentile95(series));
+
+/** @param queryOf applies `show` to the bytes per second of one direction */
 const trafficGraph = (
   title: string,
   description: string,
@@ -42,7 +46,7 @@ const trafficGraph = (
 export const wan = trafficGraph(
   'WAN',
   'Traffic at the switch ports with the role wan, which the provider counts. Without them, traffic of the links of the members with this role.',
-  (direction, show) => preferring(show(atSwitch(direction)), atSwitch(direction), show(atMembers(direction, 'wan'))),
+  (direction, show) => preferring(show(atSwitch(direction)), wanPorts, show(atMembers(direction, 'wan'))),
 );
 
 export const uplink = trafficGraph(

@@ -1,6 +1,7 @@
 import { steps } from '../kit/colors.ts';
 import { bars, graph } from '../kit/panels.ts';
-import { ofCluster, orNoRow } from '../kit/query.ts';
+import { orNoRow } from '../kit/query.ts';
+import { computed } from '../kit/recordings.ts';
 import { job } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 import { selected } from './selectors.ts';
@@ -26,8 +27,8 @@ export const successfulScrapes = graph({
   title: 'Successful scrapes',
   description: 'Share of successful scrapes of each rackwatch.',
   queries: {
-    '{{instance}}, 3 minutes': `instance:rackwatch_scrapes:success_ratio2m{${ofCluster}}`,
-    '{{instance}}, 15 minutes': `instance:rackwatch_scrapes:success_ratio15m{${ofCluster}}`,
+    '{{instance}}, 3 minutes': computed('instance:rackwatch_scrapes:success_ratio2m'),
+    '{{instance}}, 15 minutes': computed('instance:rackwatch_scrapes:success_ratio15m'),
   },
   unit: 'percentunit',
   max: 1,

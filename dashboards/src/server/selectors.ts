@@ -1,7 +1,9 @@
 import { ofCluster } from '../kit/query.ts';
 import { job } from '../kit/shared.ts';
 
-export const selected = `${job}, member="$member"`;
+export const ofMember = 'member="$member"';
 
-/** For series of node_exporter and recordings, which have another job or none. */
-export const host = `${ofCluster}, member="$member"`;
+export const selected = `${job}, ${ofMember}`;
+
+/** For series of node_exporter, which have another job. */
+export const host = `${ofCluster}, ${ofMember}`;

@@ -1,13 +1,16 @@
 import { graph } from '../kit/panels.ts';
 import { highestSeries, preferring } from '../kit/query.ts';
+import { computed, recordedOrComputed } from '../kit/recordings.ts';
 import { fanSpeedsOf, needsFans, needsTemperatures, peakTemperaturesOf, temperaturesOf } from '../kit/sensors.ts';
 import { lxdOrIncus } from '../kit/shared.ts';
 import { limitStyle } from '../kit/styles.ts';
-import { asInstancesOnly, totalMemory } from '../overview/servers.ts';
-import { host, selected } from './selectors.ts';
+import { asInstancesOnly, hostsWithCpu, totalMemory } from '../overview/servers.ts';
+import { host, ofMember, selected } from './selectors.ts';
 
-const hostCpu = `member:node_cpu_used:ratio5m{${host}}`;
-const hostMemory = `member:memory_used:bytes{${host}}`;
+const hostCpu = computed('member:node_cpu_used:ratio5m', ofMember);
+const instancesCpu = recordedOrComputed('member:instances_cpu_used:ratio5m', ofMember);
+const hostMemory = computed('member:memory_used:bytes', ofMember);
+const instancesMemory = recordedOrComputed('member:instances_memory_used:bytes', ofMember);
 const memberMetric = (family: string, matchers = selected): string =>
   `max({__name__=~"(lxd|incus)_cluster_member_${family}", ${matchers}})`;
 
@@ -16,7 +19,7 @@ export const cpu = graph({
   description:
     'CPU usage of the host, and the sum of its instances. The host needs node_exporter or IncusOS. The difference is used by daemons such as OSDs, and by virtual machines without an agent.',
   queries: {
-    '{{scope}}': `label_replace(max(${hostCpu}), "scope", "host", "", "") or label_replace(max(member:instances_cpu_used:ratio5m{${host}}), "scope", "sum of instances", "", "")`,
+    '{{scope}}': `label_replace(max(${hostCpu}), "scope", "host", "", "") or label_replace(max(${instancesCpu}), "scope", "sum of instances", "", "")`,
   },
   unit: 'percentunit',
 });
@@ -33,11 +36,7 @@ export const memory = graph({
   description:
     'Used memory of the host without caches, and total memory. The cache of ZFS counts unless node_exporter reports it. “(instances)” marks a host that does not report its usage: the line is the sum of its instances, except virtual machines without an agent.',
   queries: {
-    'used {{scope}}': preferring(
-      `max(${hostMemory})`,
-      hostMemory,
-      asInstancesOnly(`max(member:instances_memory_used:bytes{${host}})`),
-    ),
+    'used {{scope}}': preferring(`max(${hostMemory})`, hostMemory, asInstancesOnly(`max(${instancesMemory})`)),
     total: `max${totalMemory('member', selected)}`,
   },
   styles: { total: limitStyle },
@@ -70,7 +69,7 @@ const physicalDisks = 'device=~"(sd|vd|xvd|nvme).+"';
 const diskRate = (direction: 'read' | 'written'): string =>
   preferring(
     `sum(max by (device) (rate(node_disk_${direction}_bytes_total{${host}, ${physicalDisks}}[$__rate_interval])))`,
-    hostCpu,
+    hostsWithCpu(ofMember),
     asInstancesOnly(sumOfInstances(rateOf(`disk_${direction}_bytes_total`))),
   );
 

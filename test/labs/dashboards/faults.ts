@@ -9,6 +9,13 @@ const finding = (check: string, state: string, since: number, cause?: string) =>
   ...(cause ? { [`rackwatch_finding_cause_info{check="${check}", thing="t", cause_check="${cause}"}`]: '1x10' } : {}),
 });
 
+/** A card of the web UI, with one finding. */
+const incident = (title: string, state: string, rank: number, since: number, instance = 'a') => ({
+  [`rackwatch_finding{instance="${instance}", check="C", thing="${title}", state="degraded"}`]: '1x10',
+  [`rackwatch_finding_incident_rank{instance="${instance}", check="C", thing="${title}", incident="${title}"}`]: `${rank}x10`,
+  [`rackwatch_incident_since_timestamp_seconds{instance="${instance}", incident="${title}", state="${state}", title="${title}"}`]: `${since}x10`,
+});
+
 const tile = `max by (fault) (${queryOf('overview', 'Worst fault')})`;
 const shows = (series: Case['series'], values: Readonly<Record<string, number>>): Case => ({
   series,
@@ -21,6 +28,17 @@ export const worstFault = (): string =>
     shows({ ...verdict('ok'), ...finding('Note', 'info', 1) }, { '{fault=" "}': 0 }),
     shows(verdict('unknown'), {}),
     shows({}, {}),
+    shows({ ...incident('old', 'broken', 2, 1), ...incident('new', 'broken', 1, 2) }, { '{fault="✗ new"}': 2000 }),
+    shows({ ...incident('away', 'maintenance', 1, 1) }, { '{fault="⚒ away"}': 1000 }),
+    // The second replica has missed the outage.
+    shows(
+      {
+        ...incident('down', 'broken', 1, 2),
+        ...incident('fan', 'degraded', 2, 1),
+        ...incident('fan', 'degraded', 1, 1, 'b'),
+      },
+      { '{fault="✗ down"}': 2000 },
+    ),
     {
       series: {
         'rackwatch_verdict{part="services", state="degraded"}': '1x10',
@@ -51,16 +69,22 @@ export const worstFault = (): string =>
     ),
   );
 
-/** Test for promtool: without the label `cluster`, the alerts of other rules in the same Prometheus are not counted. */
+/** Test for promtool: without the label `cluster`, the alerts of other rules are not counted, nor are explained ones. */
 export const foreignAlerts = (): string =>
   toTestFile({
     series: {
-      ...verdict('broken'),
+      'instance:rackwatch_scrapes:success_ratio2m': '1x10',
+      'ALERTS{alertname="InstanceDown", alertstate="firing", severity="critical", component="lxd", explained="true"}':
+        '1x10',
+      'ALERTS{alertname="CephOsdDown", alertstate="firing", severity="warning", component="ceph", explained="true"}':
+        '1x10',
       'ALERTS{alertname="BackupFailed", alertstate="firing", severity="critical"}': '1x10',
       'ALERTS{alertname="MemberOffline", alertstate="firing", severity="critical", component="lxd"}': '1x10',
     },
     results: [
       ...['', 'default'].map((cluster) => [queryOf('cluster', 'Critical alerts', { cluster }), { '{}': 1 }] as const),
+      [queryOf('cluster', 'Warnings'), { '{}': 0 }],
+      [`count(${queryOf('cluster', 'Alerts')})`, { '{}': 1 }],
       [queryOf('fleet', 'Alerts'), { '{cluster="default"}': 1 }],
       [queryOf('fleet', 'Alerts', {}, 'B'), { '{cluster="default"}': 0 }],
     ],

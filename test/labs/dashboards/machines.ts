@@ -27,6 +27,7 @@ export function machines(): string {
       ['sum by (name) (member_project_name:cpu_seconds:rate5m)', { '{name="agent"}': 0.25 }],
       ['sum by (member) (member:instances_memory_used:bytes)', { '{member="agent"}': 128, '{member="back"}': 128 }],
       [queryOf('instances', 'CPU against the limit'), { '{project="p",name="agent"}': 0.125 }],
+      [queryOf('overview', 'Top instances by CPU'), { '{project="p",name="agent"}': 0.25 }],
       [queryOf('instances', 'Memory by project'), { '{project="p"}': 256 }],
       [ofMachine('OOM kills and crashes', 'back'), { '{}': 0 }],
       ...['CPU', 'CPU cores', 'Memory', 'Memory usage', 'Processes'].map(

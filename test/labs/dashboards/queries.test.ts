@@ -6,6 +6,7 @@ import { failedSupplies } from './failed-supplies.ts';
 import { foreignAlerts, worstFault } from './faults.ts';
 import { instanceDisks } from './instance-disks.ts';
 import { machines } from './machines.ts';
+import { recordedVariable } from './recorded.ts';
 import { hostSensors } from './sensors.ts';
 import { deadMember, hostCpu, hostMemory, serverColors, witnessedLink } from './servers.ts';
 import { silentBmc } from './silent-bmc.ts';
@@ -17,7 +18,8 @@ describeLab('promtool', () => {
     ['dashboards count unplugged power supplies as failed', failedSupplies],
     ['dashboards do not show a silent BMC as healthy', silentBmc],
     ['dashboards name the worst fault', worstFault],
-    ['dashboards ignore the alerts of other rules', foreignAlerts],
+    ['dashboards ignore explained alerts and those of other rules', foreignAlerts],
+    ['dashboards only rely on recordings that cover the time range', recordedVariable],
     ['dashboards show the CPU usage of hosts, or mark the sum of their instances', hostCpu],
     ['dashboards show the used memory of hosts, or mark the sum of their instances', hostMemory],
     ['dashboards show the sensors of servers with and without a BMC', hostSensors],

@@ -1,6 +1,5 @@
 import { stringify } from 'yaml';
 import { sources } from '../../../src/sources/index.ts';
-import { readShippedRules } from '../../alerts/rule-files.ts';
 import { secondsOf } from '../../alerts/shipped.ts';
 import { built, contentPanels } from '../../dashboards/built.ts';
 
@@ -22,36 +21,29 @@ interface Query {
   readonly expr: string;
   readonly place: string;
   /** Value of `$__rate_interval`. */
-  readonly rateInterval?: number;
+  readonly rateInterval: number;
 }
 
-const dashboardText = JSON.stringify(built);
-
-/** Recording rules that panels show. */
-const recordings: readonly Query[] = readShippedRules()
-  .flatMap(({ rules }) => rules)
-  .flatMap(({ expr, record }) => (record && dashboardText.includes(record) ? [{ expr, place: record }] : []));
+/** Grafana's default. The windows must not depend on it. */
+const ASSUMED_SCRAPE_INTERVAL = 15;
 
 /** Queries with Grafana's shortest `$__rate_interval`, which it uses for short time ranges. */
-const queriesAt = (scrapeInterval: number): readonly Query[] => [
-  ...built.flatMap(([name, dashboard]) =>
-    contentPanels(dashboard).flatMap(({ interval, targets = [], title }) =>
-      targets.map((target) => {
-        const minStep = target.interval ? secondsOf(target.interval) : scrapeInterval;
-        const rateInterval = Math.max((interval ? secondsOf(interval) : scrapeInterval) + minStep, 4 * minStep);
-        return { expr: target.expr, place: `${name}: ${title}`, rateInterval };
-      }),
-    ),
+const queries: readonly Query[] = built.flatMap(([name, dashboard]) =>
+  contentPanels(dashboard).flatMap(({ interval, targets = [], title }) =>
+    targets.map((target) => {
+      const minStep = target.interval ? secondsOf(target.interval) : ASSUMED_SCRAPE_INTERVAL;
+      const rateInterval = Math.max((interval ? secondsOf(interval) : minStep) + minStep, 4 * minStep);
+      return { expr: target.expr, place: `${name}: ${title}`, rateInterval };
+    }),
   ),
-  ...recordings,
-];
+);
 
 /** One place for each combination of source and window. */
-function windowsAt(scrapeInterval: number) {
-  const rates = queriesAt(scrapeInterval).flatMap(({ expr, place, rateInterval }) =>
+function listWindows() {
+  const rates = queries.flatMap(({ expr, place, rateInterval }) =>
     [...expr.matchAll(/\brate\((\w+)(?:\{[^}]*\})?\[([^\]]+)\]/g)].flatMap(([, family = '', window = '']) => {
       const source = sourceOf(family);
-      const seconds = window === '$__rate_interval' ? (rateInterval ?? 0) : secondsOf(window);
+      const seconds = window === '$__rate_interval' ? rateInterval : secondsOf(window);
       return source && seconds < DURATION / 2 ? [{ place, seconds, source }] : [];
     }),
   );
@@ -68,8 +60,8 @@ function scrapedValues(scrapeInterval: number, minAge: number, cachePeriod = 0.0
 
 /** Test for promtool: with the window of each rate, a steady load has no gaps and stays above 70 % of its peak. */
 export function steadyLoad(): string {
+  const windows = listWindows();
   const tests = SCRAPE_INTERVALS.map((scrapeInterval) => {
-    const windows = windowsAt(scrapeInterval);
     const input_series = [...new Set(windows.map(({ source }) => source))].map(({ defaults, name }) => ({
       series: `${name}_total`,
       values: scrapedValues(scrapeInterval, secondsOf(defaults?.min_age ?? '5s'), cachePeriods[name]),
