@@ -2,10 +2,11 @@ import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type BuiltDashboard, type BuiltPanel, built, contentPanels, type Target } from '../../../dashboards/built.ts';
 import { emptyColumns, emptyWhenHealthy, emptyWithOneValue } from '../../../dashboards/empty-panels.ts';
+import type { Choice } from '../../../labs/dashboards/grafana.ts';
 import { freePort } from '../../../support/free-port.ts';
 import { type DemoPrometheus, startDemoPrometheus } from '../../../support/labs/demo-prometheus.ts';
 import { describeLab, until } from '../../../support/labs/lab.ts';
-import { type Choice, faultsOf, labelFaultsOf, Reader } from './live.ts';
+import { faultsOf, labelFaultsOf, Reader } from './live.ts';
 import { differences, queryValues, startVictoriaMetrics } from './victoria-metrics.ts';
 
 const INTERVAL = 3;

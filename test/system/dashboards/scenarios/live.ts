@@ -1,13 +1,11 @@
 import {
   type BuiltDashboard,
   type BuiltPanel,
-  type BuiltVariable,
-  readLabelValues,
-  readQueryResult,
   substitute,
   type Target,
   type Values,
 } from '../../../dashboards/built.ts';
+import { type Choice, resolveVariables, runQuery, type Series } from '../../../labs/dashboards/grafana.ts';
 import type { DemoPrometheus } from '../../../support/labs/demo-prometheus.ts';
 
 /** Time range and step of a graph in seconds. */
@@ -15,34 +13,7 @@ const RANGE = 40;
 const STEP = 10;
 
 /** Values of Grafana's interval variables for this step. */
-const builtIn: Values = { __rate_interval: '30s', __interval: '10s', __range: `${RANGE}s` };
-
-/**
- * Values for variables whose first value has little data: the managers' pool has no images, most instances have no
- * route, and only the last BMC reports drives.
- */
-const preferredValues: Values = { pool: 'lxd-hdd', project: 'infra', name: 'mail', member: 'orilla' };
-
-export interface Series {
-  readonly metric: Values;
-  readonly values: readonly number[];
-}
-
-interface Answer {
-  readonly status: string;
-  readonly error?: string;
-  readonly warnings?: readonly string[];
-  readonly infos?: readonly string[];
-  readonly data: {
-    readonly result: readonly {
-      readonly metric: Values;
-      readonly value?: readonly [number, string];
-      readonly values?: readonly (readonly [number, string])[];
-    }[];
-  };
-}
-
-export type Choice = 'All' | 'one value';
+const builtIn: Values = { __rate_interval: '30s', __interval: '10s' };
 
 /** Runs the queries of Grafana against Prometheus. */
 export class Reader {
@@ -54,32 +25,10 @@ export class Reader {
     this.#replicas = replicas;
   }
 
-  /** Values of all variables of a dashboard, in their order. */
-  async resolve({ templating, title }: BuiltDashboard, choice: Choice): Promise<Values> {
-    const values: Record<string, string> = { ...builtIn };
-    for (const { current, name, type } of templating.list) if (type === 'textbox') values[name] = current?.value ?? '';
-    for (const variable of templating.list.filter(({ type }) => type === 'query')) {
-      const options = await this.#optionsOf(variable, values);
-      const option = options.find((value) => value === preferredValues[variable.name]) ?? options[0];
-      if (option === undefined) throw new Error(`${title}: variable ${variable.name} has no value`);
-      values[variable.name] = choice === 'All' && variable.multi ? (variable.allValue ?? '') : option;
-    }
-    return values;
-  }
-
-  async #optionsOf({ definition = '' }: BuiltVariable, values: Values): Promise<readonly string[]> {
-    const expression = readQueryResult(definition);
-    if (expression !== undefined) {
-      const response = await fetch(`${this.#url}/api/v1/query?query=${encodeURIComponent(expression)}`);
-      const { data } = (await response.json()) as { data: { result: { metric: { cluster?: string } }[] } };
-      return data.result.flatMap(({ metric }) => metric.cluster ?? []).toSorted();
-    }
-    const { label, series } = readLabelValues(definition);
-    const match = encodeURIComponent(substitute(series, values));
-    const response = await fetch(`${this.#url}/api/v1/label/${label}/values?match[]=${match}`);
-    const answer = (await response.json()) as { error?: string; data?: string[] };
-    if (!answer.data) throw new Error(`${definition}: ${answer.error}`);
-    return answer.data.toSorted();
+  /** Values of all variables of a dashboard. */
+  async resolve(dashboard: BuiltDashboard, choice: Choice): Promise<Values> {
+    const view = { url: this.#url, end: Date.now() / 1000, range: RANGE };
+    return { ...(await resolveVariables(view, dashboard, choice)), ...builtIn };
   }
 
   /** Runs a query with the options of its panel; rejects for an error, a warning or an info of Prometheus. */
@@ -104,18 +53,7 @@ export class Reader {
   }
 
   async #query({ range }: Target, query: string, at: number): Promise<readonly Series[]> {
-    const parameters = range
-      ? { query, start: String(at - RANGE), end: String(at), step: String(STEP) }
-      : { query, time: String(at) };
-    const body = new URLSearchParams(parameters);
-    const response = await fetch(`${this.#url}/api/v1/${range ? 'query_range' : 'query'}`, { method: 'POST', body });
-    const answer = (await response.json()) as Answer;
-    const problems = [answer.error ?? [], answer.warnings ?? [], answer.infos ?? []].flat();
-    if (problems.length > 0) throw new Error(`${problems.join('; ')}: ${query}`);
-    return answer.data.result.map(({ metric, value, values = value ? [value] : [] }) => ({
-      metric,
-      values: values.map(([, text]) => Number(text)),
-    }));
+    return (await runQuery({ url: this.#url, end: at, range: RANGE }, query, range ? STEP : undefined)).series;
   }
 }
 
