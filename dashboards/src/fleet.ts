@@ -1,10 +1,11 @@
 import { badAbove0, steps, warningAbove0 } from './kit/colors.ts';
 import { defineDashboard, ofKnownClusters } from './kit/dashboard.ts';
+import { needsRules } from './kit/definition.ts';
 import { line, row, top } from './kit/layout.ts';
 import { linkTo } from './kit/links.ts';
 import { bars, graph, stat, timeline } from './kit/panels.ts';
 import { firingAlerts, refIdOf, withClusterName } from './kit/query.ts';
-import { ALERTS_NOTE, computed, hasRules, needsRules } from './kit/recordings.ts';
+import { ALERTS_NOTE, computed, hasRules } from './kit/recordings.ts';
 import { job } from './kit/shared.ts';
 import { type Column, table } from './kit/table.ts';
 import { parts, verdictOf, verdictTexts } from './kit/verdict.ts';

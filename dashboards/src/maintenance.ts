@@ -125,7 +125,7 @@ const timeWithoutRedundancy = table({
   title: 'Time without redundancy',
   description: 'Time within the selected range in which a component tolerated no further failure. Resolution: 30 s.',
   queries: [
-    `sort_desc(count_over_time((min by (component) (rackwatch_redundancy_faults_tolerated{${job}}) <= 0)[$__range:30s]) * 30)`,
+    `sort_desc(count_over_time((min by (component) (rackwatch_redundancy_faults_tolerated{${job}}) <= 0)[\${__range}:30s]) * 30)`,
   ],
   columns: [
     { field: 'component', title: 'Component', width: 140 },

@@ -31,7 +31,7 @@ interface Selection {
 
 /** All families that an expression selects, except on the right side of `and` and `unless`, which only filters. */
 function listSelections(expression: string): readonly Selection[] {
-  const expr = expression.replaceAll(/\$__\w+/g, '5m');
+  const expr = expression.replaceAll(/\$__\w+|\$\{__range\}/g, '5m');
   const selections: Selection[] = [];
   parser.parse(expr).iterate({
     enter: ({ node }) => {

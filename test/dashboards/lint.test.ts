@@ -208,7 +208,10 @@ function problemsOf(panel: BuiltPanel): string[] {
     [panel.datasource?.uid === datasource.uid, 'has another data source'],
     [(panel.targets ?? []).length > 0, 'has no query'],
     [isTable || defaults.unit !== undefined, 'has no unit'],
-    [defaults.noValue?.startsWith('nothing known') === true, 'does not show "nothing known" without data'],
+    [
+      /^(nothing known|needs the rule files$)/.test(defaults.noValue ?? ''),
+      'does not show "nothing known" without data',
+    ],
     [panel.type !== 'timeseries' || panel.options?.legend?.showLegend === true, 'has no legend'],
   ];
   return checks.filter(([isOk]) => !isOk).map(([, problem]) => `${panel.title} ${problem}`);
@@ -270,7 +273,9 @@ const gauges = new Set([
  */
 function unfilteredSelectorsIn(expression: string): string[] {
   const unfiltered: string[] = [];
-  const validExpression = expression.replaceAll(/\$__(rate_interval|interval|range)/g, '5m').replaceAll('$price', '1');
+  const validExpression = expression
+    .replaceAll(/\$__(rate_interval|interval|range)|\$\{__range\}/g, '5m')
+    .replaceAll('$price', '1');
   parser.parse(validExpression).iterate({
     enter: ({ from, name, to }) => {
       if (name !== 'VectorSelector') return;

@@ -1,7 +1,8 @@
 import { badAbove0, warningAbove0 } from '../kit/colors.ts';
+import { needsRules } from '../kit/definition.ts';
 import { stat } from '../kit/panels.ts';
 import { firingAlerts, orZero } from '../kit/query.ts';
-import { ALERTS_NOTE, hasRules, needsRules } from '../kit/recordings.ts';
+import { ALERTS_NOTE, hasRules } from '../kit/recordings.ts';
 import { job } from '../kit/shared.ts';
 
 export const unreachableTargets = stat({

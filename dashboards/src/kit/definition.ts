@@ -35,6 +35,12 @@ export const definePanel = (options: CommonOptions, build: (width: number) => Pa
   },
 });
 
+/** For panels that show alerts. */
+export const needsRules = 'the rule files';
+
 /** Text of an empty panel. It is neutral, because an empty result can mean "no problem" or "no data". */
-export const emptyText = (needs: string | undefined): string =>
-  needs === undefined ? 'nothing known' : `nothing known, needs ${needs}`;
+export function emptyText(needs: string | undefined): string {
+  if (needs === undefined) return 'nothing known';
+  // The tiles that count alerts are too narrow for more.
+  return needs === needsRules ? `needs ${needs}` : `nothing known, needs ${needs}`;
+}

@@ -1,9 +1,9 @@
 import { colors, dashForZero, texts } from './colors.ts';
-import type { PanelDefinition } from './definition.ts';
+import { needsRules, type PanelDefinition } from './definition.ts';
 import { collapsed, type Line, line, type Row } from './layout.ts';
 import { stat } from './panels.ts';
 import { firingAlerts, orNoRow } from './query.ts';
-import { ALERTS_NOTE, hasRules, needsRules } from './recordings.ts';
+import { ALERTS_NOTE, hasRules } from './recordings.ts';
 import { alertColumn, job, memberColumn, memberOrNone } from './shared.ts';
 import { table } from './table.ts';
 

@@ -52,11 +52,11 @@ const orCurrent = (summary: string, expr: string): string => `(${summary} or ${a
 
 /** Summarizes an expression in parentheses over the time range, at the steps of the graph. */
 export const overRange = (summary: 'last' | 'max' | 'sum', expr: string): string =>
-  orCurrent(`${summary}_over_time(${expr}[$__range:$__interval] @ end())`, expr);
+  orCurrent(`${summary}_over_time(${expr}[\${__range}:$__interval] @ end())`, expr);
 
 /** The step is fixed, so that the result does not depend on the width of the panel. */
 export const percentile95 = (expr: string): string =>
-  orCurrent(`quantile_over_time(0.95, ${expr}[$__range:1m] @ end())`, expr);
+  orCurrent(`quantile_over_time(0.95, ${expr}[\${__range}:1m] @ end())`, expr);
 
 export const refIdOf = (index: number): string => String.fromCharCode(65 + index);
 

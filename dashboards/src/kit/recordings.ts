@@ -40,7 +40,7 @@ const recordedWithin = (window: string): string =>
 const answering = (offset = '') => `rackwatch_member_reachable{${job}}${offset} == 1`;
 /** It allows for the delay of the rules after the first scrape, and after a failed one. */
 const unrecorded = `${answering()} and ${answering(' offset 2m')} unless on(cluster) ${recordedWithin('5m')}`;
-const isRecorded = `group(${recordedWithin('$__range')}) unless on() last_over_time((${unrecorded})[$__range:2m])`;
+const isRecorded = `group(${recordedWithin('$__range')}) unless on() last_over_time((${unrecorded})[\${__range}:2m])`;
 
 /** For the variable `recorded`: "yes" if the rules were loaded during the whole time range, and otherwise ".*". */
 export const recordedQuery = `label_replace(${isRecorded}, "recorded", "yes", "", "") or on() label_replace(vector(1), "recorded", ".*", "", "")`;
@@ -48,7 +48,6 @@ export const recordedQuery = `label_replace(${isRecorded}, "recorded", "yes", ""
 /** A condition for `orZero` and `orNoRow`: it has a result while Prometheus evaluates rackwatch.yml, even if rackwatch is down. */
 export const hasRules = `instance:rackwatch_scrapes:success_ratio2m{${ofCluster}}`;
 
-/** For panels that show alerts. */
-export const needsRules = 'the rule files';
+/** Ends the description of a panel that shows alerts. */
 export const ALERTS_NOTE =
   'Alerts that an outage, another alert or a maintenance explains are left out. Prometheus needs the rule files of rackwatch for this panel.';

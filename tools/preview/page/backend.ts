@@ -69,7 +69,7 @@ async function run(query: Query, fromMs: number, toMs: number): Promise<object> 
   const expr = query.expr
     .replaceAll('$__rate_interval', `${Math.max(query.intervalMs + scrapeMs, 4 * scrapeMs)}ms`)
     .replaceAll('$__interval', `${stepMs}ms`)
-    .replaceAll('$__range', `${Math.round((toMs - fromMs) / 1000)}s`);
+    .replaceAll(/\$__range|\$\{__range\}/g, `${Math.round((toMs - fromMs) / 1000)}s`);
   const aligned = (ms: number) => (Math.floor(ms / stepMs) * stepMs) / 1000;
   const range = { start: aligned(fromMs), end: aligned(toMs), step: stepMs / 1000 };
   const { data, error } = (await (query.instant
