@@ -13,6 +13,9 @@ const STEADY_EVALUATIONS = 3;
 const steadyWindow = `${STEADY_EVALUATIONS * INTERVAL_SECONDS - 1}s`;
 const FIRING = `group without (alertstate) (ALERTS{alertstate="firing"} or count_over_time(ALERTS[${steadyWindow}]) == ${STEADY_EVALUATIONS})`;
 
+/** For the same reason, an alert already covers another one (`coveredBy`) while it is pending. */
+const OF_COVERING_ALERT = /, alertstate="firing"(?=\}, "explained")/;
+
 const toInput = ({ labels, name, values }: Series) => ({
   series: seriesOf({ labels, name, value: 0 }),
   values: values.map((value) => value ?? 'stale').join(' '),
@@ -38,7 +41,10 @@ function writeTest(expr: string, rules: readonly object[], series: readonly Seri
 export function evaluate(rules: readonly Rule[], series: readonly Series[]): readonly LabelSet[] {
   if (rules.length === 0) return [];
   // With `keep_firing_for`, alerts would fire for states that have ended.
-  const conditions = rules.map(({ annotations: _, file: __, keep_firing_for: ___, ...rule }) => rule);
+  const conditions = rules.map(({ annotations: _, file: __, keep_firing_for: ___, ...rule }) => ({
+    ...rule,
+    expr: rule.expr.replace(OF_COVERING_ALERT, ''),
+  }));
   return query(FIRING, conditions, inputsOf(rules, series), INTERVAL_SECONDS);
 }
 
