@@ -392,7 +392,8 @@ groups:
           fault_period: *ovn-fault_period-4
           end_reason: *ovn-end_reason-4
 
-      # Fires when: The servers of an OVN database have different cluster ids, so there are two clusters.
+      # Fires when: The servers of an OVN database have different cluster ids, or two of them say that they are the
+      #   leader.
       # Delay: 5m. Key: OvnDatabaseSplit.for
       - alert: OvnDatabaseSplit
         expr: ovn:rackwatch_alert:merged{alertname="OvnDatabaseSplit"}

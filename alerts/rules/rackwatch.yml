@@ -594,7 +594,7 @@ groups:
 
       # Fires when: Clients have lost something, so the overview shows a red card.
       # Delay: 25s in rackwatch. Key: Outage.for
-      # Immediate, because rackwatch has confirmed the outage. The labels `service` and `instance` differ for each outage,
+      # rackwatch confirms an outage before it exposes it. The labels `service` and `instance` differ for each outage,
       # so that Alertmanager's stock inhibition rules don't let one outage mute another. Your own values take precedence.
       - alert: Outage
         expr: outage:rackwatch_outage_info:announced

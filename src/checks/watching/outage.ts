@@ -90,7 +90,7 @@ export const outage = defineFault({
     component: 'rackwatch',
     severity: 'critical',
     comment: [
-      'Immediate, because rackwatch has confirmed the outage. The labels `service` and `instance` differ for each outage,',
+      'rackwatch confirms an outage before it exposes it. The labels `service` and `instance` differ for each outage,',
       "so that Alertmanager's stock inhibition rules don't let one outage mute another. Your own values take precedence.",
     ],
     expr: announced,

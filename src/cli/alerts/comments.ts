@@ -47,7 +47,10 @@ function describeAlert(fault: FaultDefinition, rule: Rule, settings: CommentSett
     const applied = own === value ? ', applied by rackwatch' : ` in the PromQL, but rackwatch applies ${own}`;
     lines.push(`Threshold: ${value}${readsFindings ? applied : ''}. ${describeKey(key, value, limit.defaultValue)}`);
   }
-  if (isReplaced) lines.push('Because of --set, the expression of release 0.6 decides instead of rackwatch.');
+  if (isReplaced)
+    lines.push(
+      'Because of --set, the expression below decides instead of rackwatch. It is from release 0.6, and may miss some of these cases.',
+    );
   if (readsFindings && ownLimits.isOff(name)) lines.unshift(`Switched off by \`${name}: false\`, so it does not fire.`);
   return lines;
 }
