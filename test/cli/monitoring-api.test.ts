@@ -66,7 +66,7 @@ describe.each([
     configure(`https://${userInfo}${host}/prefix?key=sesame`, { ca_file: 'ca.crt', ...settings });
     const { code, stderr, stdout } = await runCommand(...command);
     expect(requests[0]).toEqual({ login, url: expect.stringMatching(/^\/prefix\/api\/.*key=sesame$/) });
-    expect([code, stderr]).toEqual([1, expect.stringContaining(`https://${host} returns 500`)]);
+    expect([code, stderr]).toEqual([1, expect.stringContaining(`https://${host} returns 500 for /prefix/api/`)]);
     expect(stdout + stderr).not.toContain('sesame');
   });
 

@@ -68,7 +68,7 @@ function checkAbsentLabel(rules: readonly InhibitRule[]): readonly Change[] {
     {
       location: 'alertmanager.yml: inhibit_rules',
       reason:
-        'no rule uses the label absent, so the failure of a member sends a notification for consequences without a finding',
+        'no inhibition rule compares the label absent, so a failed member also sends notifications about its power and its gateways',
       suggestedLines: [
         '- source_matchers: [alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway"]',
         '  target_matchers: [alertname=~"BmcPoweredOff|OvnGatewayNotPreferred"]',

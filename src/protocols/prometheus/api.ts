@@ -40,7 +40,7 @@ export class JsonApi {
   async #request({ path, ...options }: HttpRequest): Promise<string> {
     const request = { ...options, url: this.#url, path: this.#prefix + path };
     const { body, credentials, headers, status } = await this.#http.request(request);
-    const [resource] = path.split('?');
+    const [resource] = request.path.split('?');
     if (status === 401)
       throw new SourceError('auth', `${this.#http.endpoint}${resource}: ${explainUnauthorized(credentials)}`);
     if (status !== 200) {
@@ -56,7 +56,7 @@ export class JsonApi {
   /** @throws SourceError unless the response has status 200 and contains JSON */
   async get(path: string, signal: AbortSignal): Promise<unknown> {
     const text = await this.getText(path, signal);
-    const [resource] = path.split('?');
+    const [resource] = (this.#prefix + path).split('?');
     try {
       return parseJson(text);
     } catch (error) {
