@@ -128,6 +128,6 @@ test('rehearse needs an existing alert and an Alertmanager that responds', async
   const { code, stderr } = await runCommand('rehearse', 'MemberOffline', '--alertmanager', url);
   expect([code, stderr]).toEqual([
     1,
-    expect.stringMatching(/cannot connect to Alertmanager at http:\/\/127\.0\.0\.1:\d+: .*ECONNREFUSED/),
+    expect.stringMatching(/cannot read \/api\/v2\/status from http:\/\/127\.0\.0\.1:\d+: .*ECONNREFUSED/),
   ]);
 });

@@ -32,10 +32,11 @@ const node = (availableBytes: number) => [
 const names = faults.map(({ name }) => name);
 const switchable = names.filter((name) => limitsConfig.safeParse({ [name]: false }).success);
 
-test('exactly Watchdog, Outage and the sources of inhibition rules cannot be switched off', () => {
+test('exactly Watchdog, Outage and the alerts that mute others cannot be switched off', () => {
   const muting = readShipped('alertmanager.yml').match(/(?<=source_matchers: .*["|])[A-Z]\w+/g) ?? [];
+  const covering = faults.flatMap(({ alert }) => alert.coveredBy ?? []);
   expect(new Set(names.filter((name) => !switchable.includes(name)))).toEqual(
-    new Set(['Watchdog', 'Outage', ...muting]),
+    new Set(['Watchdog', 'Outage', ...muting, ...covering]),
   );
 });
 

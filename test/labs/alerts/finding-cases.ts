@@ -26,7 +26,7 @@ function caseOf(fault: FaultDefinition): RuleTest {
   const labels = Object.fromEntries(labelNamesOf(fault).map((name) => [name, examples[name] ?? name]));
   const fixed = Object.entries(ofRule).map(([name, text]) => [
     name,
-    text.replace(/\{\{ \$labels\.(\w+) \}\}/, (_, from) => `${labels[from]}`),
+    String(text).replace(/\{\{ \$labels\.(\w+) \}\}/, (_, from) => `${labels[from]}`),
   ]);
   const firing = format({
     ...labels,

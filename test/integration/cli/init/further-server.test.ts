@@ -116,7 +116,7 @@ test('routers get distinct names, all endpoints, and the roles that their data s
   const members = ['a', 'b'].map((name) => ({ name, url: `https://${name}:8443` }));
   const routers = ['east', 'west'].map((project) => ({ project, name: 'r1' }));
   const lxd = { server: 'lxd', clustered: true, members, cephPools: [], routers, rights: { scope: 'full' } };
-  const empty = { links: [], nodes: [], ceph: { managers: [], monitors: [] }, ovn: { northbound: [] } };
+  const empty = { links: [], nodes: [], ceph: { managers: [], exporters: [], monitors: [] }, ovn: { northbound: [] } };
   const found = { ...empty, access: { endpoint: 'https://a:8443' }, endpoints: members.map(({ url }) => url), lxd };
   const keys = { ...rack.sources['frr'], roles: undefined, prefixes: ['0.0.0.0/0'] };
   const { facts } = await trySource('frr', parseSource('frr', keys));
