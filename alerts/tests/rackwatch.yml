@@ -340,13 +340,13 @@ tests:
         exp_samples: []
       - expr: *Outage
         eval_time: 10m # fires
-        exp_samples: [{ value: 1, labels: '{component="rackwatch", member="orilla", outage="server.orilla", severity="critical"}' }]
+        exp_samples: [{ value: 1, labels: '{component="rackwatch", instance="server.orilla", member="orilla", outage="server.orilla", service="server.orilla", severity="critical"}' }]
       - expr: *Outage
         eval_time: 33m # recovers
         exp_samples: []
       - expr: *Outage
         eval_time: 85m # in maintenance
-        exp_samples: [{ value: 1, labels: '{component="rackwatch", member="orilla", outage="server.orilla", severity="critical"}' }]
+        exp_samples: [{ value: 1, labels: '{component="rackwatch", instance="server.orilla", member="orilla", outage="server.orilla", service="server.orilla", severity="critical"}' }]
 
   - name: PrometheusAlertsDropped
     interval: 1m
