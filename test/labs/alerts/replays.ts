@@ -4,6 +4,7 @@ import {
   alerts,
   casesOf,
   firstFiringOf,
+  type LabelSet,
   type RuleTest,
   readTestFile,
   resolveRecordings,
@@ -71,18 +72,25 @@ function withUnrelatedSeries(test: RuleTest): RuleTest {
       ...expectation,
       exp_alerts: expectation.exp_alerts.flatMap((alert) => [
         alert,
-        ...clusters.map(([cluster]) => ({ ...alert, exp_labels: { ...alert.exp_labels, cluster } })),
+        ...clusters.map(([cluster]) => ({ ...alert, exp_labels: labelsIn(cluster, alert.exp_labels) })),
       ]),
     })),
     promql_expr_test: test.promql_expr_test.map((expectation) => ({
       ...expectation,
       exp_samples: expectation.exp_samples.flatMap((sample) => [
         sample,
-        ...clusters.map(([cluster]) => ({ ...sample, labels: inCluster(sample.labels, cluster) })),
+        ...clusters.map(([cluster]) => ({ ...sample, labels: sampleIn(cluster, sample.labels) })),
       ]),
     })),
   };
 }
+
+/** The labels of the same alert in another cluster. The `instance` of an outage starts with its cluster. */
+const labelsIn = (cluster: string, labels: LabelSet): LabelSet =>
+  labels['outage'] ? { ...labels, cluster, instance: `${cluster}/${labels['instance']}` } : { ...labels, cluster };
+
+const sampleIn = (cluster: string, labels: string): string =>
+  inCluster(labels.replace(/instance="(?=.*outage=")/, `$&${cluster}/`), cluster);
 
 /** Series of every page of rackwatch, which rules need to distinguish a lost scrape from an ended series. */
 function pagesOf({ input_series }: RuleTest): readonly Series[] {
