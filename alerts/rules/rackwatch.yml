@@ -594,8 +594,8 @@ groups:
 
       # Fires when: Clients have lost something, so the overview shows a red card.
       # Delay: 25s in rackwatch. Key: Outage.for
-      # rackwatch confirms an outage before it exposes it. The labels `service` and `instance` differ for each outage,
-      # so that Alertmanager's stock inhibition rules don't let one outage mute another. Your own values take precedence.
+      # Immediate, because rackwatch has already waited for that delay. The labels `service` and `instance` differ for each
+      # outage, so that Alertmanager's stock inhibition rules don't let one outage mute another. Your own values take precedence.
       - alert: Outage
         expr: outage:rackwatch_outage_info:announced
         keep_firing_for: 1m # shorter than usual, because the recording rules keep the outage while rackwatch is down

@@ -90,8 +90,8 @@ export const outage = defineFault({
     component: 'rackwatch',
     severity: 'critical',
     comment: [
-      'rackwatch confirms an outage before it exposes it. The labels `service` and `instance` differ for each outage,',
-      "so that Alertmanager's stock inhibition rules don't let one outage mute another. Your own values take precedence.",
+      'Immediate, because rackwatch has already waited for that delay. The labels `service` and `instance` differ for each',
+      "outage, so that Alertmanager's stock inhibition rules don't let one outage mute another. Your own values take precedence.",
     ],
     expr: announced,
     keepFiringFor: ['1m', 'shorter than usual, because the recording rules keep the outage while rackwatch is down'],
