@@ -86,7 +86,7 @@ export const load = graph({
   title: 'Load',
   description: 'Load average of each host over five minutes. Processes wait if it exceeds the number of CPUs.',
   queries: { '{{member}}': perMember(memberMetric('load_average', `${job}, window="5m"`)) },
-  needs: 'a server that reports its load',
+  needs: 'LXD or Incus to report the load',
 });
 
 /** @param matchers select instances by project and member, without the cluster and job */
