@@ -172,7 +172,7 @@ export interface MemberKey {
 }
 
 export interface Source<Schema extends z.ZodObject, Client, Facts extends object> {
-  /** One word, used for the folder, configuration key, metric prefix, rule file and dashboard tag. */
+  /** One word, used for the folder, the configuration key and the `source` label. */
   readonly name: string;
   /** Name of a source that cannot be configured together with this one, such as `incus` for `lxd`. */
   readonly conflictsWith?: string;
