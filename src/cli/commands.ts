@@ -24,32 +24,32 @@ interface Argument {
 /** The help, the shell completions, the manual page and the command reference are generated from this. */
 const definitions = {
   demo: {
-    help: 'serve a simulated cluster or server, and play scenarios on it',
+    help: 'run rackwatch on a simulated cluster or server, and try out failure and maintenance scenarios',
     optionNames: ['listen', 'scenario', 'speed', 'server', 'members', 'instances', 'osds', 'peers'],
   },
   init: {
-    help: 'read an LXD or Incus server and write a configuration',
+    help: 'inspect an LXD or Incus server and write a configuration file',
     extraHelp:
-      'It also looks for node_exporter, Ceph, OVN, FRR and BMCs. With a trust token, it creates its own key. It asks who gets notifications. It also asks for your web sites, the Ceph key and the BMC login, and tests them. If the file exists, it uses the access in it, adds what is new, and offers to update outdated addresses, member names and BGP roles. With the Debian package or the service of the tarball, root writes to /etc/rackwatch, unless the working directory has a rackwatch.yaml. At a terminal, it then offers to start the services. With --yes or a pipe, only --start does that.',
+      'It also looks for node_exporter, Ceph, OVN, FRR and BMCs. If you give it a trust token, it creates its own client key. It asks where to send notifications. It also asks for your websites, the Ceph key and the BMC login, and tests them. If the file already exists, init connects with the credentials in it, adds anything new, and offers to update outdated addresses, member names and BGP roles. If you installed the service from the Debian package or the tarball and run init as root, it writes to /etc/rackwatch, unless the working directory contains a rackwatch.yaml. In a terminal, it then offers to start the services. With --yes or piped input, it starts them only if you add --start.',
     failureCondition:
-      'the server cannot be read, the file cannot be written, or a requested start or test message fails',
+      'the server cannot be read, the file cannot be written, or a service start or test notification that you asked for fails',
     optionNames: ['config', 'token', 'endpoint', 'certificate', 'key', 'bmc', 'site', 'yes', 'start'],
   },
   configure: {
     help: 'apply the configuration to rackwatch, Prometheus and Alertmanager',
     extraHelp:
-      'Run it after each change and upgrade. It updates the setup that was written from this configuration, and reloads its services or prints the next command. It never overwrites a file that was edited, and writes the new version to NAME.new.',
+      'Run it after every configuration change and every upgrade. It updates the files that were generated from this configuration, then reloads the services or prints the command to run next. If you have edited a file, it keeps your version and writes the new one to NAME.new.',
     failureCondition:
-      'the service cannot read a file, a file cannot be written, an edited file lacks a change, or a reload fails',
+      'the service cannot read a file, a file cannot be written, a file that you edited is missing a change, or a reload fails',
     optionNames: ['config', 'for'],
     needsConfig: true,
   },
   trust: {
-    help: 'show the new certificate of the LXD or Incus cluster, and trust it after a confirmation',
+    help: 'show the new LXD or Incus cluster certificate, and trust it once you confirm',
     extraHelp:
-      'It replaces the old pin in every source. If a CA has issued the certificate, as with ACME, it offers verification by CA and name instead.',
+      'It replaces the pinned certificate in every source. If a CA issued the new certificate, as with ACME, it offers to verify the CA and server name instead.',
     failureCondition:
-      'the certificate is not confirmed, no endpoint answers, or the endpoints have different certificates',
+      'you do not confirm the certificate, no endpoint responds, or the endpoints have different certificates',
     optionNames: ['config'],
     needsConfig: true,
   },
@@ -60,20 +60,22 @@ const definitions = {
     needsConfig: true,
   },
   doctor: {
-    help: 'read every target once, and report problems of the setup',
-    extraHelp: 'It reports failed connections, missing rights, unmatched names and the impact of the next failure.',
-    failureCondition: 'a target is not reached, a collector fails, a name matches nothing, or alerts reach nobody',
+    help: 'read every monitored system once, and report setup problems',
+    extraHelp:
+      'It reports failed connections, missing permissions, configured names that match nothing, and the impact of the next failure.',
+    failureCondition:
+      'a system is unreachable, some of its data cannot be collected, a name matches nothing, or nobody would receive alerts',
     optionNames: ['config', 'source', 'json'],
     needsConfig: true,
   },
   dump: {
-    help: 'read every target once and print the metrics',
-    failureCondition: 'a collector failed',
+    help: 'read every monitored system once and print the metrics',
+    failureCondition: 'some data could not be collected',
     optionNames: ['config', 'source'],
     needsConfig: true,
   },
   serve: {
-    help: 'serve /metrics and the pages until SIGTERM; SIGHUP reloads the configuration',
+    help: 'serve /metrics and the web UI until SIGTERM; SIGHUP reloads the configuration',
     failureCondition: 'the server cannot start',
     optionNames: ['config', 'listen', 'source'],
     needsConfig: true,
@@ -81,45 +83,45 @@ const definitions = {
   status: {
     help: 'print the current state, the incidents and the servers',
     extraHelp:
-      'It asks the running rackwatch. Without --url, it uses the listen address and the login of the configuration. It exits with 0 if all is well, with 3 if the state is unknown or rackwatch does not answer, and with 4 if the cluster is degraded or in maintenance.',
+      'It queries the running rackwatch. Without --url, it takes the listen address and login from the configuration. It exits with 0 if all is well, with 3 if the state is unknown or rackwatch does not respond, and with 4 if the cluster is degraded or in maintenance.',
     failureCondition: 'the cluster is broken',
     optionNames: ['url', 'config', 'json'],
   },
   report: {
-    help: 'print the things to do and what happened in a week',
+    help: 'print the weekly report: what needs attention and what happened',
     extraHelp:
-      'It asks the running rackwatch. WEEK is last, or a week such as 2026-W52. Without it, the report covers the last 7 days.',
-    failureCondition: 'rackwatch does not answer, or there is no such week',
+      'It queries the running rackwatch. WEEK is "last" or a week such as 2026-W52. If you omit it, the report covers the last 7 days.',
+    failureCondition: 'rackwatch does not respond, or there is no such week',
     optionNames: ['url', 'config', 'json'],
     argument: { name: 'WEEK', optional: true },
   },
   accept: {
-    help: 'accept a known fault or missing things, announce planned work, or list them',
+    help: 'accept (acknowledge) a known fault or missing objects, announce planned work, or list them',
     extraHelp:
-      'The configuration must have expectations: state_file. CHECK and THING are labels of rackwatch_finding. THING can also be the name on the pages, and CHECK can be omitted if THING has one fault. An accepted fault notifies nobody if Prometheus scrapes the findings. It stays accepted when it ends and returns, except with --until end, but not while it is worse.',
+      'It needs expectations.state_file in the configuration. CHECK is the type of fault and THING is the affected object, as in the check and thing labels of the rackwatch_finding metric. For THING, you can also use the name shown in the web UI. You can omit CHECK if the object has only one fault. An accepted fault sends no notifications, as long as Prometheus scrapes rackwatch_finding. If the fault clears and comes back, it is still accepted, unless you used --until end. The acceptance does not apply while the fault is worse than when you accepted it.',
     failureCondition:
-      'the running rackwatch has not seen the fault within a day, the name is ambiguous, or no missing thing matches',
+      'the running rackwatch has not seen the fault in the last day, the name is ambiguous, or no missing object matches',
     optionNames: ['config', 'until', 'planned', 'revoke', 'name', 'kind', 'target', 'source', 'all'],
     argument: { name: 'CHECK THING', optional: true, words: 2 },
     needsConfig: true,
   },
   preflight: {
-    help: 'check whether a member can be rebooted now, and explain why',
+    help: 'check whether a cluster member can be rebooted now, and explain why or why not',
     extraHelp:
-      'It asks the running rackwatch, or reads the systems itself with --config. It exits with 3 if facts are missing or rackwatch does not answer. Reboot only if it exits with 0.',
-    failureCondition: 'the member cannot be rebooted now, or not before --wait ends',
+      'It queries the running rackwatch. With --config, it reads the monitored systems directly instead. It exits with 3 if information is missing or rackwatch does not respond. Reboot only if it exits with 0.',
+    failureCondition: 'the member cannot be rebooted now, or still cannot be when --wait runs out',
     optionNames: ['url', 'config', 'wait', 'json', 'list-running', 'expect'],
     argument: { name: 'MEMBER' },
   },
   rules: {
     help: 'print the alert rules for Prometheus, the Prometheus operator or a mixin',
     extraHelp:
-      'With --config, the rules use the limits of that configuration, and rules of sources that it does not configure are omitted.',
+      'With --config, it uses the thresholds from that file, and omits the rules for sources that you have not configured.',
     optionNames: ['config', 'format', 'cluster-label', 'runbooks', 'dashboards', 'set'],
   },
   rehearse: {
-    help: 'send a test alert and its recovery to Alertmanager, and list the notified receivers',
-    extraHelp: '`rackwatch rehearse Outage` takes the way of a critical outage.',
+    help: 'send a test alert and its recovery to Alertmanager, and list who was notified',
+    extraHelp: '`rackwatch rehearse Outage` follows the same route as a critical outage.',
     failureCondition: 'a notification failed or was not sent',
     optionNames: ['config', 'alertmanager', 'member', 'cluster'],
     argument: { name: 'ALERT' },
@@ -127,7 +129,7 @@ const definitions = {
   'upgrade-check': {
     help: 'compare the running Prometheus and Alertmanager with this release, and print the lines to change',
     extraHelp: 'It reads rules, targets, routes, inhibition rules and silences, and changes nothing.',
-    failureCondition: 'a line has to be changed, or Prometheus or Alertmanager does not answer',
+    failureCondition: 'you need to change a line, or Prometheus or Alertmanager does not respond',
     optionNames: ['config', 'prometheus', 'alertmanager'],
   },
   completion: {

@@ -2,13 +2,13 @@ import { version } from '../version.ts';
 import { type Command, type CommandName, commandGroups, commands, isCommand } from './commands.ts';
 import { type CliOptions, type OptionName, optionOf } from './options.ts';
 
-export const programDescription = 'Prometheus exporter for a cluster of LXD or Incus, Ceph, OVN, FRR and BMCs';
+export const programDescription = 'Prometheus exporter for LXD or Incus clusters with Ceph, OVN, FRR and BMCs';
 
 export const exitCodes = [
   [0, 'success'],
   [1, 'the command failed or found a problem'],
   [2, 'invalid command line'],
-  [3, '`preflight` and `status`: facts are missing, or rackwatch does not answer'],
+  [3, '`preflight` and `status`: information is missing, or rackwatch does not respond'],
   [4, '`status` only: the cluster is degraded or in maintenance'],
 ] as const;
 
@@ -41,7 +41,7 @@ export function overview(): string {
     'Usage: rackwatch COMMAND [OPTION …]',
     '',
     ...lines,
-    'Run `rackwatch help COMMAND` for the options of a command. `rackwatch demo` needs no configuration.',
+    'Run `rackwatch help COMMAND` to see the options for a command. `rackwatch demo` needs no configuration.',
     '',
   ].join('\n');
 }

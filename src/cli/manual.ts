@@ -24,7 +24,7 @@ function manualLines(): string[] {
     '.SH FILES',
     '.TP',
     '.I /etc/rackwatch/rackwatch.yaml',
-    'The configuration of the service.',
+    'The configuration file for the rackwatch service.',
     '.SH SEE ALSO',
     '.BR prometheus (1),',
     '.BR prometheus\\-alertmanager (1)',
