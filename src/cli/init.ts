@@ -65,7 +65,7 @@ export async function setUp(options: CliOptions, prompt: Prompt, lookups: Lookup
   const file = options.config ?? configOfInit();
   const isRequested = options.start === true;
   const obstacle = isRequested && findServiceObstacle(file, host);
-  if (obstacle) throw new Error(`--start is not possible, and nothing was changed: ${obstacle}`);
+  if (obstacle) throw new Error(`cannot use --start, so nothing was changed: ${obstacle}`);
   if (options.config === undefined) mentionService();
   const { config, endpoint, isPortNew } = await createConfig(file, options, prompt, lookups);
   const { url } = describeSite(config);
@@ -125,7 +125,9 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
   const config = saved.load();
   print(...describeDiscovery(discovery, config, file, await listUnread(config, lookups)), '', ...result);
   if (old && settings.listen)
-    print(`! After a restart, rackwatch no longer answers at ${old.listen}. Update the Prometheus that scrapes it.`);
+    print(
+      `! After a restart, rackwatch will no longer listen on ${old.listen}. Update the Prometheus that scrapes it.`,
+    );
   return { config, endpoint: access.endpoint, isPortNew: settings.listen !== undefined };
 }
 
@@ -151,7 +153,7 @@ async function askForNotifications(
 
 const offerProbes = (prompt: Prompt): Promise<boolean> =>
   prompt.recommend(
-    'Test the TCP ports of forwards, load balancers and proxy devices from this host, twice a minute?',
+    'Probe the TCP ports of your network forwards, load balancers and proxy devices from this host, twice a minute?',
     'Yes: sources.probes is set.',
   );
 
@@ -200,14 +202,17 @@ function writeConfig(saved: ConfigFile, discovery: Discovery, settings: Settings
   if (added.length > 0) saved.update(text);
   if (!saved.backup) return [`${file} already has these sources and was not changed.`];
   const result = added.length > 0 ? `Added to ${file}: ${added.join(', ')}.` : `Updated ${file}.`;
-  return [result, `The previous version is ${saved.backup}.`];
+  return [result, `The previous version is saved as ${saved.backup}.`];
 }
 
 /** Writes the files of the other programs, unless the folder has some from elsewhere. @returns false in that case */
 function finishFolder(file: string, config: Config): boolean {
   const folder = dirname(resolve(file));
   if (hasForeignAlerts(folder)) {
-    print(`alerts/ is kept. ${suggestCommand('configure', file)} writes its files from notify:.`, '');
+    print(
+      `alerts/ was left unchanged. To generate its files from the notify: section, run: ${suggestCommand('configure', file)}`,
+      '',
+    );
     return false;
   }
   const ofUpgrade = describeFolderUpgrade(file, config);

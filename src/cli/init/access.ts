@@ -86,7 +86,7 @@ function proposeEndpoint(): string {
 
 async function askForToken(prompt: Prompt): Promise<string> {
   process.stdout.write(`rackwatch needs a trust token: ${newTokenHint}.\n${listenHint}\n`);
-  const answer = await prompt.askSecret('Token, or nothing to use a socket or certificate');
+  const answer = await prompt.askSecret('Token, or Enter to use a socket or certificate');
   return isTokenHeading(answer) ? readToken(prompt) : answer;
 }
 
@@ -103,7 +103,7 @@ async function accessByToken(text: string, endpoint: string | undefined, folder:
   const endpoints = (endpoint === undefined ? token.addresses : [endpoint]).map(parseEndpoint);
   if (known?.certificate && (await hasOtherCertificate(known, token.fingerprint, endpoints)))
     throw new Error(
-      'the token is for another server certificate than the configured one: use another --config, or run "rackwatch trust" if it was replaced',
+      'the token is for a different server certificate than the configured one: use another --config, or run "rackwatch trust" if the certificate was replaced',
     );
   return enrol(token, endpoints, folder);
 }
@@ -114,7 +114,7 @@ async function accessByCertificate(endpoint: string, options: CliOptions, prompt
   const chooseFile = async (path: string | undefined, question: string, name: string, option: string) =>
     resolve(path ?? (await prompt.ask(question, join(folder, name), option)));
   const certificate = await chooseFile(options.certificate, 'Client certificate', 'client.crt', '--certificate');
-  const keyFile = await chooseFile(options.key, 'Its key', 'client.key', '--key');
+  const keyFile = await chooseFile(options.key, 'Client key', 'client.key', '--key');
   if (!existsSync(certificate)) {
     process.stderr.write(certificateInstructions(certificate, keyFile));
     throw new Error(`${certificate} does not exist: the commands above create it`);
@@ -151,18 +151,18 @@ const certificateInstructions = (
   openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:secp384r1 -sha384 -nodes -days 3650 \\
     -subj /CN=rackwatch -keyout ${key} -out ${certificate}
 
-Trust it on a member of the cluster. LXD 5.21.3, 6.2 and newer can grant read-only rights:
+Trust it on a member of the cluster. LXD 5.21.3, 6.2 and newer can grant read-only permissions:
 
   lxc auth group create monitoring
   lxc auth group permission add monitoring server viewer
   lxc auth identity create tls/rackwatch ${certificate} --group monitoring
 
-Older LXD and Incus grant all rights, or all rights in some projects (--restricted --projects NAME):
+Older LXD and Incus grant full access, either to everything or to selected projects (--restricted --projects NAME):
 
   lxc config trust add ${certificate} --name rackwatch
   incus config trust add-certificate ${certificate} --name rackwatch
 
-If Incus can limit the certificate to reading afterwards, init prints the commands.
+If your Incus can make the certificate read-only afterwards, init prints the commands for that.
 
 ${listenHint}
 

@@ -27,7 +27,7 @@ export async function findNewBmcs(
   const isAsked = search.bmcAddresses.length === 0 && prompt.isInteractive && discovery.lxd.clustered;
   const addresses = isAsked ? await askForAddresses(prompt) : search.bmcAddresses;
   const found = isAsked ? await searchBmcs({ ...search, bmcAddresses: addresses }, new Progress()) : discovery.bmcs;
-  if (addresses.length > 0 && found.length === 0) print('  No BMC answers IPMI at these addresses.');
+  if (addresses.length > 0 && found.length === 0) print('  No BMC responds to IPMI at these addresses.');
   const known = new Set(listConfigured(old).map(({ address }) => address));
   const others = found.filter(({ address }) => !known.has(address));
   return assignBmcs(others, missing, found.length === addresses.length, prompt);
@@ -56,7 +56,7 @@ export async function assignBmcs(
 
 async function askForAddresses(prompt: Prompt): Promise<readonly string[]> {
   for (;;) {
-    const answer = await prompt.ask('Addresses of the BMCs, such as 192.0.2.11-13', 'none');
+    const answer = await prompt.ask('BMC addresses, such as 192.0.2.11-13', 'none');
     try {
       return /^(none|no?)$/i.test(answer) ? [] : expandAddressRange(answer.replaceAll(/[\s,]+/g, ','));
     } catch (error) {
@@ -67,10 +67,10 @@ async function askForAddresses(prompt: Prompt): Promise<readonly string[]> {
 
 async function askForMember(address: string, members: readonly string[], isExact: boolean, prompt: Prompt) {
   const proposal = (isExact && members.length === 1 && members[0]) || 'none';
-  const guess = proposal === 'none' ? '' : ` It is probably that of ${proposal}, the only one without a BMC.`;
-  print(printable(`The BMC at ${address} has the UUID of no server.${guess}`));
+  const guess = proposal === 'none' ? '' : ` It probably belongs to ${proposal}, the only server without a BMC.`;
+  print(printable(`The BMC at ${address} does not match any server's UUID.${guess}`));
   for (;;) {
-    const answer = await prompt.ask(printable(`  Its server (${members.join(', ')})`), proposal);
+    const answer = await prompt.ask(printable(`  Which server does it belong to? (${members.join(', ')})`), proposal);
     if (members.includes(answer)) return answer;
     if (/^(none|no?)$/i.test(answer)) return undefined;
     print('  Type one of these names, or none.');

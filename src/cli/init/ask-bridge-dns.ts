@@ -25,20 +25,20 @@ export async function offerBridgeDns(
   for (const resolver of await findOwnBridges(discovery, lookups)) {
     const [[query], [{ address, name }]] = [resolver.names, resolver.servers];
     if (known.some((server) => server.name === name || canonicalAddress(server.address) === address)) continue;
-    const question = `Check the DNS server of the network ${printable(name)}, which its instances use?`;
+    const question = `Monitor the DNS server that instances on the ${printable(name)} network use?`;
     if (!(await prompt.recommend(question, 'Yes (--yes).'))) continue;
     const problem = await lookups
       .askResolver(address, query)
-      .then((hasRecord) => (hasRecord ? undefined : `it does not know ${query}`), describeError);
+      .then((hasRecord) => (hasRecord ? undefined : `it cannot resolve ${query}`), describeError);
     if (!problem) added.push(resolver);
     const isHidden = discovery.lxd.bridges.some(
       (one) => one.name === name && Object.keys(one.config ?? {}).length === 0,
     );
     const remedy = isHidden
-      ? `This identity cannot see dns.domain. If you have changed that, add ${JSON.stringify({ ...resolver, names: ['_gateway.DOMAIN'] })} to sources.dns.resolvers`
+      ? `rackwatch does not have permission to read dns.domain. If you have changed that setting, add ${JSON.stringify({ ...resolver, names: ['_gateway.DOMAIN'] })} to sources.dns.resolvers`
       : 'When it works, run init again';
-    const result = problem ? `is not added: ${problem}. ${remedy}` : `resolves ${query}`;
-    print(printable(`${problem ? '!' : '✓'} The DNS server of ${name} at ${address} ${result}.`));
+    const result = problem ? `was not added: ${problem}. ${remedy}` : `resolves ${query}`;
+    print(printable(`${problem ? '!' : '✓'} The DNS server for ${name} at ${address} ${result}.`));
   }
   return added;
 }

@@ -30,7 +30,7 @@ export async function askForCephKey(
   const works = async (path: string) => {
     const trial = trySource('ceph', { ...settings, collectors: {}, monitor_keyring: join(folder, path) });
     const failure = (await new Progress().watch('Ceph', trial)).failureOf('cluster', monitorData.name);
-    if (failure) print(printable(`  The key of Ceph does not work: ${failure.message}`));
+    if (failure) print(printable(`  The Ceph key does not work: ${failure.message}`));
     return !failure;
   };
   const prepared = preparedFiles.filter((path) => existsSync(join(folder, path)));
@@ -38,7 +38,7 @@ export async function askForCephKey(
   if (prompt.acceptsDefaults) return undefined;
   const client = discovery.lxd.platform === 'MicroCloud' ? 'microceph.ceph' : 'ceph';
   print(
-    'To tell whether a server can reboot, rackwatch needs a key of Ceph that can only read. On a host of Ceph, run:',
+    'To tell whether a server can reboot, rackwatch needs a read-only Ceph key. On a Ceph host, run:',
     `  sudo ${client} auth get-or-create-key ${shellWord(settings.monitor_user)} mon '${requiredCapabilities}'`,
   );
   for (let key = await readKey(prompt); key !== undefined; key = await readKey(prompt)) {
@@ -52,7 +52,7 @@ export async function askForCephKey(
 /** Also takes the two lines of a pasted keyring, or the path of one. */
 async function readKey(prompt: Prompt): Promise<string | undefined> {
   for (;;) {
-    const answer = await prompt.askSecret('Key of Ceph, or Enter to skip');
+    const answer = await prompt.askSecret('Ceph key, or Enter to skip');
     if (answer === '') return undefined;
     if (/^\[.*\]$/.test(answer)) continue;
     const key = answer.replace(/^.*\bkey\s*=\s*/, '');
@@ -62,7 +62,7 @@ async function readKey(prompt: Prompt): Promise<string | undefined> {
     } catch {
       const { text } = tryReadText(answer);
       if (text !== undefined) return text.trim();
-      print('  This is neither a key of Ceph, which starts with A, nor the path of a keyring.');
+      print('  That is not a Ceph key (which starts with A) or the path to a keyring.');
     }
   }
 }

@@ -16,25 +16,25 @@ const questions: Readonly<Record<ReceiverKind, (prompt: Prompt) => Promise<Answe
     const to = (await prompt.ask('  Recipients', '')).split(/[\s,]+/).filter(Boolean);
     const from = await prompt.ask('  Sender', to[0] ?? '');
     const server = await prompt.ask('  Mail server', 'localhost:25');
-    const user = await prompt.ask('  User at this server, if it needs one', '');
+    const user = await prompt.ask('  User name, if the mail server needs one', '');
     const login = user !== '' && { user, password_file: await prompt.askSecret('  Password') };
     return { to, from, server: /:\d+$/.test(server) ? server : `${server}:587`, ...login };
   },
   pagerduty: async (prompt) => ({ routing_key_file: await prompt.askSecret('  Integration key for Events API v2') }),
   async ntfy(prompt) {
-    const url = await prompt.askSecret('  URL of the topic, such as https://ntfy.sh/TOPIC');
+    const url = await prompt.askSecret('  Topic URL, such as https://ntfy.sh/TOPIC');
     const token = await prompt.askSecret('  Access token, if the topic needs one');
     return { url_file: url, ...(token !== '' && { token_file: token }) };
   },
-  slack: askUrl('  URL of the incoming webhook'),
+  slack: askUrl('  Incoming webhook URL'),
   telegram: async (prompt) => ({
-    token_file: await prompt.askSecret('  Token of the bot'),
-    chat_id: Number((await prompt.ask('  Number of the chat', '')) || Number.NaN),
+    token_file: await prompt.askSecret('  Bot token'),
+    chat_id: Number((await prompt.ask('  Chat ID', '')) || Number.NaN),
   }),
-  discord: askUrl('  URL of the webhook'),
+  discord: askUrl('  Webhook URL'),
   pushover: async (prompt) => ({
     user_key_file: await prompt.askSecret('  User key'),
-    token_file: await prompt.askSecret('  Token of the application'),
+    token_file: await prompt.askSecret('  Application token'),
   }),
   webhook: askUrl('  URL'),
   heartbeat: askUrl('  URL to request every minute'),
@@ -44,12 +44,15 @@ const questions: Readonly<Record<ReceiverKind, (prompt: Prompt) => Promise<Answe
 export async function askForReceivers(prompt: Prompt, saveSecret: SaveSecret): Promise<readonly object[]> {
   const entries: object[] = [];
   for (;;) {
-    const question = entries.length === 0 ? `Notify by ${receiverKinds.join(', ')}` : 'Also notify by';
+    const question =
+      entries.length === 0
+        ? `How do you want to be notified? Choose one of ${receiverKinds.join(', ')}`
+        : 'Also notify by';
     const answer = (await prompt.ask(question, 'none')).toLowerCase();
     if (answer === 'none') return entries;
     const kind = receiverKinds.find((known) => known === answer);
     // The answer is not repeated, because it may be a URL that was pasted too early.
-    if (!kind) process.stdout.write(`  Not a kind of receiver${suggest(answer, receiverKinds) || '.'}\n`);
+    if (!kind) process.stdout.write(`  That is not one of the choices${suggest(answer, receiverKinds) || '.'}\n`);
     else entries.push(...(await askForReceiver(kind, prompt, saveSecret)));
   }
 }
@@ -82,7 +85,7 @@ export async function offerWeeklyReport(prompt: Prompt, entries: readonly object
   const kind = reportKinds.find((candidate) => entries.some((entry) => candidate in entry));
   if (!kind || entries.some((entry) => 'weekly_report' in entry)) return undefined;
   const isWanted = await prompt.recommend(
-    `Send a report of the week by ${kind}, every Monday?`,
+    `Send the weekly report by ${kind === 'mail' ? 'email' : kind} every Monday?`,
     'Yes: weekly_report is set.',
   );
   return isWanted ? entries.findIndex((entry) => kind in entry) : undefined;

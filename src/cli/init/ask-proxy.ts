@@ -38,7 +38,7 @@ export async function offerProxy(prompt: Prompt, situation: Situation): Promise<
   if (!(await prompt.recommend(question, 'Yes: proxy is set.'))) return undefined;
   // The entries are not repeated, because one of them may be a misplaced URL with a login.
   if (exceptions.length < entries.length)
-    print('  Some entries of no_proxy are not a domain, an address or a range, and were left out.');
+    print('  Some no_proxy entries were left out because they are not a domain, an address or a range.');
   return {
     ...(url.login ? { url_file: saveSecret(folder, 'proxy.url', address) } : { url: url.origin }),
     ...(exceptions.length > 0 && { no_proxy: exceptions }),

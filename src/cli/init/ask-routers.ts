@@ -39,7 +39,7 @@ export async function offerRouters(
   const { facts, failureOf } = await new Progress().watch('BGP peers', trial);
   for (const { name } of candidates) {
     const failure = failureOf(name);
-    if (failure) print(printable(`  ${name} is not added: ${failure.message}`));
+    if (failure) print(printable(`  ${name} was not added: ${failure.message}`));
   }
   const routers = candidates.filter(({ name }) => !failureOf(name));
   if (!facts || routers.length === 0) return undefined;

@@ -21,7 +21,10 @@ const NONE = 'none';
 /** At a terminal, a wrong answer is asked for again. */
 export async function askForSites(prompt: Prompt): Promise<readonly Site[]> {
   for (;;) {
-    const answer = await prompt.ask('Web sites to check, such as www.example.net (separate several with spaces)', NONE);
+    const answer = await prompt.ask(
+      'Websites to monitor, such as www.example.net (separate several with spaces)',
+      NONE,
+    );
     if (/^(none|no?)$/i.test(answer)) return [];
     try {
       // An older script can have a line to spare, such as `y` or a password, which must not become a site.
@@ -31,7 +34,7 @@ export async function askForSites(prompt: Prompt): Promise<readonly Site[]> {
       print(
         prompt.isInteractive
           ? `  ${printable(describeError(error))}`
-          : '  That is not a list of web sites, so none is added.',
+          : '  That is not a list of websites, so none were added.',
       );
       if (!prompt.isInteractive) return [];
     }
@@ -78,7 +81,10 @@ async function prepareSearch(discovery: Discovery, { network }: Lookups): Promis
   const settings = parseSource(lxd.server, { ...lxdKeys(discovery), links });
   const { facts, failureOf } = await new Progress().watch('published ports', trySource(lxd.server, settings));
   const failure = failureOf('cluster', 'networks') ?? failureOf('instances', 'instances');
-  if (failure) print(printable(`! Some published ports are unknown, so a site may not be linked: ${failure.message}`));
+  if (failure)
+    print(
+      printable(`! Some published ports are unknown, so a site may not be linked to its instance: ${failure.message}`),
+    );
   const isOnServer =
     access.endpoint.startsWith('unix:') || isLoopback(stripBrackets(new URL(access.endpoint).hostname));
   return { facts, network, isOnServer };
@@ -107,7 +113,7 @@ const ownersOf = ({ instances }: Route): string => enumerate(instances.map(witho
 async function confirmGuess({ guesses: [guess, other], route }: SiteTrial, prompt: Prompt): Promise<Route | undefined> {
   // After a wrong guess, the probe would pass while the real site is down, so --yes doesn't answer this.
   if (!guess || other || prompt.acceptsDefaults) return undefined;
-  const question = `${route.url.host} ${route.result.failure?.reason}. ${ownersOf(guess)} at ${placeOf(guess)} answers, but does so for any name. Is that this site?`;
+  const question = `${route.url.host} ${route.result.failure?.reason}. ${ownersOf(guess)} at ${placeOf(guess)} responds, but it does so for any host name. Does it serve this site?`;
   return (await prompt.offer(printable(question), '')) ? guess : undefined;
 }
 
@@ -127,11 +133,12 @@ function describeResult(name: string, route: Route, guesses: readonly Route[]): 
   else if (instances.length > 0) lines.push(`It is served by ${ownersOf(route)}.`);
   else if (guesses.length > 0)
     lines.push(`It may be behind ${guesses.slice(0, MAX_GUESSES).map(describeGuess).join(' or ')}.`);
-  else lines.push('No published port was found to serve it, so a failure will not name an instance.');
+  else
+    lines.push('init found no published port that serves it, so rackwatch cannot name the instance if the site fails.');
   if (failure?.step === 'certificate')
     lines.push(
       'If the certificate is self-signed or from your own CA, set `server_fingerprint` or `ca_file` for its probe.',
     );
-  if (failure) lines.push('The probe is added, and reports an outage until the site works.');
+  if (failure) lines.push('The probe was added anyway, and will report an outage until the site works.');
   return lines.map((line, index) => (index === 0 ? line : `  ${line}`));
 }

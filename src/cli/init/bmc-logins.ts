@@ -43,7 +43,7 @@ export async function logInToBmcs(
     const { failureOf } = await new Progress().watch('BMCs', trial);
     for (const bmc of pending) {
       const failure = failureOf(bmc.member);
-      if (failure) print(printable(`  The login at the BMC of ${bmc.member} has failed: ${failure.message}`));
+      if (failure) print(printable(`  Could not log in to the BMC for ${bmc.member}: ${failure.message}`));
       else targets.push({ ...bmc, ...login.save() });
       isPowerDenied ||= !failure && failureOf(bmc.member, 'power')?.code === 'forbidden';
     }
@@ -70,16 +70,18 @@ async function askForLogin(
   old?: BmcConfig,
 ): Promise<Login | undefined> {
   if (prompt.acceptsDefaults) {
-    print(`  With --yes, the BMCs need the password of the user ${DEFAULT_USER} in ${join(folder, PREPARED_FILE)}.`);
+    print(
+      `  To add the BMCs with --yes, put the password for the BMC user ${DEFAULT_USER} in ${join(folder, PREPARED_FILE)}.`,
+    );
     return undefined;
   }
   print(
     printable(
-      `Login for the BMC of ${bmcs.map(({ member }) => member).join(', ')}. The privilege level USER is enough.`,
+      `Enter the BMC login for ${bmcs.map(({ member }) => member).join(', ')}. The USER privilege level is enough.`,
     ),
   );
-  const user = await prompt.ask('  User of the BMC', old?.defaults.user ?? DEFAULT_USER);
-  const password = await prompt.askSecret('  Password of the BMC, or Enter to skip');
+  const user = await prompt.ask('  BMC user', old?.defaults.user ?? DEFAULT_USER);
+  const password = await prompt.askSecret('  BMC password, or Enter to skip');
   if (password === '') return undefined;
   return {
     keys: { user, password_file: new Secret(() => password) },

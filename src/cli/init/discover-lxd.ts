@@ -68,7 +68,7 @@ export async function discoverLxd(access: LxdAccess, progress: Progress): Promis
       progress.step('storage pools', cluster, (read) => read<StoragePool[]>('/1.0/storage-pools', { recursion: 1 })),
       discoverNetworks(cluster, topology, progress),
       discoverInstances(cluster, progress),
-      progress.step('rights', cluster, (read) => readRights(read, cluster, info)),
+      progress.step('permissions', cluster, (read) => readRights(read, cluster, info)),
       progress.step('links', cluster, (read) => readApiAddresses(read, topology)),
     ]);
     return {
@@ -106,7 +106,7 @@ async function discoverInstances(cluster: LxdCluster, progress: Progress) {
   const list = progress.attempt('instances', (signal) => listInstances(cluster, { signal, brief: true }));
   const instances = (await progress.watch('instances', list)) ?? [];
   const [cephInstances, routers] = await Promise.all([
-    progress.step('instances of Ceph', cluster, (read) => findCephInstances(read, instances)),
+    progress.step('Ceph instances', cluster, (read) => findCephInstances(read, instances)),
     progress.step('routers', cluster, (read) => findRouters(read, instances)),
   ]);
   return { cephInstances, routers };
@@ -211,8 +211,10 @@ function findCephInstances(read: Read, instances: readonly Instance[]) {
 export async function discoverBoards(access: LxdAccess, progress: Progress): Promise<ReadonlyMap<string, string>> {
   const cluster = connectTo(access);
   try {
-    const topology = await progress.attempt('boards', (signal) => cluster.topology(signal));
-    return topology ? await progress.step('boards', cluster, (read) => readBoardUuids(read, topology)) : new Map();
+    const topology = await progress.attempt('server UUIDs', (signal) => cluster.topology(signal));
+    return topology
+      ? await progress.step('server UUIDs', cluster, (read) => readBoardUuids(read, topology))
+      : new Map();
   } finally {
     await cluster.close();
   }

@@ -42,7 +42,7 @@ export async function discoverVswitches(
   const { failureOf } = await lookups.readSources({ ovn: { ...ovn, vswitches } });
   for (const { member } of vswitches) {
     const failure = failureOf(member);
-    if (failure) print(printable(`  Open vSwitch on ${member} is not added: ${failure.message}`));
+    if (failure) print(printable(`  Open vSwitch on ${member} was not added: ${failure.message}`));
   }
   return vswitches.filter(({ member }) => !failureOf(member));
 }

@@ -85,7 +85,7 @@ export async function preferAuthority(discovery: Discovery): Promise<Discovery> 
 export async function offerOvnKeys(discovery: Discovery, prompt: Prompt, folder: string): Promise<Discovery> {
   const { lxd, ovn } = discovery;
   if (!lxd.ovnKeys || !needsKeys(ovn)) return discovery;
-  const question = `Copy the client key for OVN from the configuration of ${serverTitles[lxd.server]}? It also allows changes of OVN.`;
+  const question = `Copy the OVN client key from the ${serverTitles[lxd.server]} configuration? It also gives write access to OVN.`;
   if (!(await prompt.offer(question, 'Yes (--yes).'))) return discovery;
   return { ...discovery, ovn: { ...ovn, tls: saveOvnKeys(lxd.ovnKeys, folder) } };
 }

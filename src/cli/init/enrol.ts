@@ -31,7 +31,7 @@ export async function enrol(token: TrustToken, endpoints: readonly string[], fol
   // The server also refuses the token if an interrupted run has spent it on this key.
   const access = await installIfTrusted(key, folder);
   if (access) return access;
-  if (refusal === undefined) throw new Error('the server has accepted the token, but does not trust the new key');
+  if (refusal === undefined) throw new Error('the server accepted the token, but does not trust the new key');
   setPendingKey(folder, earlier);
   const files = await findTrustedKey(endpoint, pin, folder);
   if (!files) throw new Error(refusal);
@@ -74,10 +74,10 @@ async function findServer(endpoints: readonly string[], { addresses, fingerprint
     const reasons = errors.map((error) => `\n  ${describeError(error)}`).join('');
     const isLocal = addresses.length > 0 && addresses.every((address) => isLoopback(splitAddress(address).host));
     const advice = isLocal
-      ? 'The server only listens on loopback: run init there, or open it and create a new token.\n'
+      ? 'The server only listens on loopback: run init on that server, or make it listen on the network and create a new token.\n'
       : '';
     throw new Error(
-      `the server of the token was not found, and the token was not sent:${reasons}\n${advice}If the server has another address, add --endpoint HOST:PORT.\n${listenHint}`,
+      `could not find the server that issued the token, so the token was not sent:${reasons}\n${advice}If the server has another address, add --endpoint HOST:PORT.\n${listenHint}`,
     );
   });
 }
@@ -117,7 +117,9 @@ async function redeem(token: TrustToken, server: LxdServer): Promise<string | un
   } catch (error) {
     // Without an answer, the server may have taken the key.
     if (['timeout', 'connect'].includes(codeOf(error)))
-      throw new Error(`the server did not answer the token: ${describeError(error)}; run the same command again`);
+      throw new Error(
+        `the server did not respond when init sent the token: ${describeError(error)}; run the same command again`,
+      );
     return explainRefusal(token, error);
   }
 }
@@ -129,7 +131,7 @@ function explainRefusal({ expiresAtMs }: TrustToken, error: unknown): string {
   if (/expired/.test(reason) || (isUnknown && expiresAtMs !== undefined && expiresAtMs < Date.now()))
     return `the token has expired: ${newTokenHint}`;
   return isUnknown
-    ? `the server does not know the token: it was used or revoked, or the server has restarted; ${newTokenHint}`
+    ? `the server does not recognize the token: it was already used or revoked, or the server has restarted; ${newTokenHint}`
     : `the server did not accept the token: ${reason}`;
 }
 

@@ -109,8 +109,8 @@ export function prepareStateFile(folder: string): string {
 /** Throws if the file cannot be written. Called before the first question to the user. */
 export function checkWritable(file: string): void {
   const folder = dirname(resolve(file));
-  if (!existsSync(folder)) throw new Error(`${file} cannot be written: the folder ${folder} does not exist`);
-  if (!statSync(folder).isDirectory()) throw new Error(`${file} cannot be written: ${folder} is not a folder`);
+  if (!existsSync(folder)) throw new Error(`${file} cannot be written: the directory ${folder} does not exist`);
+  if (!statSync(folder).isDirectory()) throw new Error(`${file} cannot be written: ${folder} is not a directory`);
   if (existsSync(file) && !statSync(file).isFile())
     throw new Error(`${file} cannot be written: it is not a regular file`);
   for (const path of existsSync(file) ? [file, folder] : [folder]) {

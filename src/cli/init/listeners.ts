@@ -44,8 +44,8 @@ export function describeOpenListeners(host: Host): readonly string[] {
     const openPorts = ports.filter((port) => open.some((listener) => listener.port === port));
     if (openPorts.length === 0) continue;
     lines.push(
-      `! ${unit} listens beyond loopback on port ${openPorts.join(' and ')}, by default without a login.`,
-      `  Limit it in /etc/default/${unit}, or stop it: ${sudo}systemctl disable --now ${unit}`,
+      `! ${unit} is open to the network on port ${openPorts.join(' and ')}, and by default does not require a login.`,
+      `  Restrict it in /etc/default/${unit}, or stop it: ${sudo}systemctl disable --now ${unit}`,
     );
   }
   return lines;

@@ -42,7 +42,7 @@ export function describeLogin(config: Config, isNew: boolean): readonly string[]
   return isNew
     ? [
         `Log in as ${OWN_USER} with the password ${password.reveal()}`,
-        `It is not shown again. The commands of rackwatch read it from ${file}.`,
+        `The password will not be shown again. rackwatch commands read it from ${file}.`,
       ]
     : [`Log in as ${OWN_USER} with the password in ${file}.`];
 }

@@ -46,7 +46,7 @@ export function inspectMonitoring(file: string, config: Config, host: Host): Mon
   const [missing] = listMissingPackages(host.root);
   const other = findOtherSetup(config, host);
   if (missing && !other)
-    return { obstacle: `the package ${missing} is not installed`, commands: [installCommand, start] };
+    return { obstacle: `the ${missing} package is not installed`, commands: [installCommand, start] };
   const obstacle = other ?? findPackageObstacle(config, host);
   if (obstacle === undefined) return { commands: [start] };
   // `configure` can update its earlier files around the operator's changes.
@@ -57,7 +57,7 @@ function findOtherSetup({ links }: Config, host: Host): string | undefined {
   const foreign = listListeners(host).filter(({ isOfPackage }) => !isOfPackage);
   for (const key of alertingPrograms) {
     const link = links[key]?.origin;
-    if (link && !reaches(link, addresses[key])) return `links.${key} names an existing setup`;
+    if (link && !reaches(link, addresses[key])) return `links.${key} points to an existing setup`;
     const { port } = splitAddress(addresses[key]);
     if (foreign.some((listener) => listener.port === port)) return `another program listens on port ${port}`;
   }
@@ -105,8 +105,8 @@ export async function startMonitoring(file: string, config: Config, host: Host):
   if (await testReceivers(listReceivers(config.notify), alertmanager, host).finally(() => alertmanager.close()))
     return true;
   print(
-    `  The receivers are in ${file}, which names the files with their URLs and passwords.`,
-    `  The whole error: ${logCommand(packages.alertmanager)}`,
+    `  Check the receivers in ${file}, and the URL and password files that it refers to.`,
+    `  To see the full error, run: ${logCommand(packages.alertmanager)}`,
   );
   return false;
 }

@@ -42,12 +42,12 @@ export async function askForOwnAddress(prompt: Prompt, lookups: Lookups, old: Co
 
 async function askForUrl(prompt: Prompt, proposal: string, port: number): Promise<URL> {
   for (;;) {
-    const question = 'Address at which you open rackwatch, for the links in messages';
+    const question = 'Address of the rackwatch web UI, for links in notifications';
     const answer = await prompt.ask(question, `http://${proposal}:${port}`);
     const host = isIP(answer) === 6 ? `[${answer}]` : answer;
     const text = host.includes('://') ? host : `http://${host}${/:\d+$/.test(host) ? '' : `:${port}`}`;
     if (isWebUrl(text)) return new URL(text);
-    process.stdout.write('  Not an address such as http://HOST:PORT.\n');
+    process.stdout.write('  Enter an address such as http://HOST:PORT.\n');
   }
 }
 
@@ -57,7 +57,7 @@ async function chooseAddress(host: string, prompt: Prompt, lookups: Lookups): Pr
   const own = lookups.listOwnAddresses().find((address) => candidates.includes(address));
   if (own) return own;
   for (;;) {
-    const question = `  IP address of this host to listen on for ${host}, or 0.0.0.0 for all`;
+    const question = `  Local IP address to listen on for ${host}, or 0.0.0.0 for all`;
     const answer = stripBrackets(await prompt.ask(question, proposeHost(lookups)));
     if (isIP(answer) !== 0) return answer;
     process.stdout.write('  Not an IP address.\n');

@@ -69,7 +69,9 @@ export function askUser(input: Input, output: NodeJS.WritableStream): Prompt {
   const readRequired = async (question: string, hint: string): Promise<string> => {
     const answer = await read(question);
     if (answer !== undefined) return answer;
-    throw new Error(`end of input without an answer: ${hint}, or use --yes to accept the defaults and confirm all`);
+    throw new Error(
+      `end of input without an answer: ${hint}, or use --yes to accept the defaults and confirm everything`,
+    );
   };
   return {
     isInteractive: input.isTTY === true,

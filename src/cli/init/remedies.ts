@@ -14,7 +14,7 @@ export function enableCephMetrics({ cephInstances, members, platform, server }: 
   if (platform === 'MicroCloud') return ['On a member, run:', `  sudo microceph.ceph ${ENABLE_MODULE}`];
   const managers = cephInstances.filter(({ name }) => /^ceph-(central|mgr|mon)/.test(name));
   const [first] = managers;
-  if (!first) return ['On a host of Ceph, run (with cephadm, in cephadm shell):', `  sudo ceph ${ENABLE_MODULE}`];
+  if (!first) return ['On a Ceph host, run (with cephadm, in cephadm shell):', `  sudo ceph ${ENABLE_MODULE}`];
   const client = server === 'incus' ? 'incus' : 'lxc';
   const instanceOf = ({ name, project }: typeof first) => `--project ${shellWord(project)} ${shellWord(name)}`;
   const forwardings = managers.flatMap((instance) => {
@@ -23,7 +23,7 @@ export function enableCephMetrics({ cephInstances, members, platform, server }: 
     return host ? [`  ${client} config device add ${instanceOf(instance)} metrics proxy ${addresses}`] : [];
   });
   return [
-    'Enable the module, and forward its port from the members to the instances of Ceph:',
+    'Enable the module, and forward its port from the members to the Ceph instances:',
     `  ${client} exec ${instanceOf(first)} -- ceph ${ENABLE_MODULE}`,
     ...forwardings,
   ];
@@ -42,5 +42,5 @@ export function copyOvnKeys({ members, ovnKeys, platform, server }: FoundLxd, fo
     const destination = shellWord(join(folder, ovnKeyNames[part]));
     return `  ${read} | ${folder === SERVICE_FOLDER ? sudo : ''}install -m 640 /dev/stdin ${destination}`;
   });
-  return ['Copy the keys of a member. They also allow changes of OVN:', ...commands];
+  return ['Copy the OVN keys from a member. Note that they also give write access to OVN:', ...commands];
 }

@@ -5,21 +5,21 @@ import { shortFingerprint } from '../../protocols/tls/fingerprint.ts';
 
 const tradeOff = [
   'With the read-only scriptlet, Incus sends no events, so rackwatch cannot tell a crash from a requested stop.',
-  'If an instance had run for an hour or served a port, each stop of more than about five minutes sends one warning,',
+  'If an instance had been running for an hour or served a port, you get one warning whenever it stops for more than about five minutes,',
   'unless the instance has user.rackwatch.may_stop=true.',
 ];
 
 /** @param initCommand the command that takes a new token */
 export function describeRights(rights: Rights, server: ServerName, initCommand: string): readonly string[] {
   const { credential, fingerprint, readOnlyBy, scope } = rights;
-  if (credential === 'unix socket') return ['Rights: the unix socket gives full access. rackwatch only reads.'];
+  if (credential === 'unix socket') return ['Permissions: the unix socket gives full access. rackwatch only reads.'];
   const id = shortFingerprint(rights);
   const summary = [
-    `Rights: the ${fingerprint ? `certificate ${id}` : credential} ${describeAccess(rights)}.`,
-    ...(scope === 'projects' ? ['rackwatch does not see other projects, warnings or links.'] : []),
+    `Permissions: the ${fingerprint ? `certificate ${id}` : credential} ${describeAccess(rights)}.`,
+    ...(scope === 'projects' ? ['rackwatch cannot see other projects, warnings or links.'] : []),
   ];
   if (scope === 'read-only') return [...summary, ...(readOnlyBy === 'scriptlet' ? tradeOff : [])];
-  if (!fingerprint) return [...summary, `To limit it to reading, see "Rights" in src/sources/${server}/README.md.`];
+  if (!fingerprint) return [...summary, `To make it read-only, see "Rights" in src/sources/${server}/README.md.`];
   if (readOnlyBy === 'scriptlet') return [...summary, ...describeRecipe(rights), ...tradeOff];
   if (readOnlyBy === 'group')
     return [

@@ -15,7 +15,9 @@ const socketOf = (endpoint: string) => /^unix:\/\/(.+)/.exec(endpoint)?.[1];
 export function mentionService(): void {
   const ofRoot = configOfInit(true);
   if (ofRoot !== configOfInit())
-    process.stdout.write(`This sets up the current folder. For the service, run: ${suggestCommand('init', ofRoot)}\n`);
+    process.stdout.write(
+      `This sets up rackwatch in the current directory. To set up the service instead, run: ${suggestCommand('init', ofRoot)}\n`,
+    );
 }
 
 /** The command that starts rackwatch. The user of the service cannot open a socket that `init` has opened as root. */
@@ -26,7 +28,7 @@ export function describeStart(file: string, endpoint: string): readonly string[]
   if (socket === undefined) return [`Next: ${restart}`];
   if (statSync(socket, { throwIfNoEntry: false })?.gid === 0)
     return [
-      `! The service cannot open ${socket}: give it a group other than root, and add the user rackwatch.`,
+      `! The service cannot open ${socket}: give it a group other than root, and add the rackwatch user to that group.`,
       `Next: ${restart}`,
     ];
   return [`Next: ${sudo}usermod -aG "$(${sudo}stat -Lc %G ${shellWord(socket)})" rackwatch && ${restart}`];
@@ -35,10 +37,10 @@ export function describeStart(file: string, endpoint: string): readonly string[]
 /** Why `init` cannot start services for this configuration. */
 export function findServiceObstacle(file: string, host: Host): string | undefined {
   if (!host.isRoot) return 'it needs root: use sudo';
-  if (!runsSystemd(host)) return 'systemd does not run on this host';
+  if (!runsSystemd(host)) return 'systemd is not running on this host';
   if (!isServiceConfig(file, host)) return `the service reads ${host.serviceConfig}, not ${resolve(file)}`;
   if (!hasServiceUnit(host))
-    return 'there is no rackwatch.service: install the Debian package or the service of the tarball';
+    return 'there is no rackwatch.service: install the Debian package, or the service from the tarball';
   return undefined;
 }
 
@@ -48,12 +50,12 @@ export async function offerSocketGroup(endpoint: string, prompt: Prompt, host: H
   if (socket === undefined) return true;
   const group = await host.run('stat', '-Lc', '%G', socket);
   if ((await host.run('id', '-Gn', 'rackwatch')).split(' ').includes(group)) return true;
-  const question = `Add the user rackwatch to the group ${group}, so that it can open the socket? This equals root on this host.`;
+  const question = `Add the rackwatch user to the ${group} group, so that it can open the socket? This is equivalent to root access on this host.`;
   if (group !== 'root' && (await prompt.offer(question, 'Yes (--yes).'))) {
     await host.run('usermod', '-aG', group, 'rackwatch');
     return true;
   }
-  print('! The pages show no server until the service can open its socket.');
+  print('! The web UI will not show any servers until the service can open its socket.');
   print(...describeStart(host.serviceConfig, endpoint));
   return false;
 }

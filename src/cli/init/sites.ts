@@ -24,9 +24,7 @@ function parseSite(text: string): Site {
   const schemes = text.includes('://') ? [''] : ['https://', 'http://'];
   const [first = '', second] = schemes.map((scheme) => scheme + (isIP(text) ? bracketIPv6(text) : text));
   if (!isSite(first))
-    throw new Error(
-      `${text.replace(/\?.*/, '')} is not a web site such as www.example.net or https://example.net/shop`,
-    );
+    throw new Error(`${text.replace(/\?.*/, '')} is not a website such as www.example.net or https://example.net/shop`);
   return second === undefined ? [new URL(first)] : [new URL(first), new URL(second)];
 }
 

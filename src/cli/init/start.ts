@@ -28,16 +28,17 @@ export async function offerStart(setup: Setup, prompt: Prompt, host: Host): Prom
   // A pipe gets no question, so that no line of an existing script starts a service.
   const wants = async (question: string) => isRequested || (prompt.isInteractive && prompt.recommend(question, ''));
   const monitoring = findServiceObstacle(file, host) ? undefined : inspectMonitoring(file, config, host);
-  if (!monitoring || !(await wants('Start or restart the service rackwatch?'))) {
+  if (!monitoring || !(await wants('Start or restart the rackwatch service?'))) {
     if (!setup.isSetUp) print(...describeLater(setup, monitoring));
     return true;
   }
   const hasAccess = await attempt(() => offerSocketGroup(endpoint, prompt, host));
-  const andTest = config.notify.length > 0 ? ', and send a test message' : '';
+  const andTest = config.notify.length > 0 ? ', and send a test notification' : '';
   const wantsMonitoring =
     !monitoring.obstacle && (await wants(`Configure and start Prometheus and Alertmanager${andTest}?`));
   const hasStarted = await startAll(setup, wantsMonitoring, host);
-  if (!hasStarted) print(`After the repair, run: ${suggestCommand(isRequested ? 'init --start' : 'init', file)}`);
+  if (!hasStarted)
+    print(`After you fix the problem, run: ${suggestCommand(isRequested ? 'init --start' : 'init', file)}`);
   if (!wantsMonitoring) print('', ...describeLater(setup, monitoring));
   const isComplete = hasAccess && wantsMonitoring;
   return hasStarted && (isComplete || !isRequested);
@@ -73,7 +74,7 @@ function describeLater({ file, hasOwnAlerts, isSetUp }: Setup, monitoring: Monit
     ];
   return [
     'Notifications need Prometheus and Alertmanager.',
-    ...(obstacle ? [`! init has not set them up: ${obstacle}.`] : []),
+    ...(obstacle ? [`! init did not set them up: ${obstacle}.`] : []),
     ...(hasOwnAlerts ? describeWaysToStart(file, monitoring?.commands) : []),
   ];
 }

@@ -82,12 +82,12 @@ export function describeDiscovery(
         ...steps.map((step) => `        ${step}`),
       ]),
     ...(unread.length > 0
-      ? [`To leave a layer unread on purpose, list it in the file: not_monitored: [${declared}]`]
+      ? [`To leave something unmonitored on purpose, list it in the configuration: not_monitored: [${declared}]`]
       : []),
     ...[...missed].map(([subject, reason]) => `! The ${subject} were not read completely: ${reason}`),
     ...(missed.size > 0
       ? [
-          `To add what is missing, run again: ${suggestCommand(missed.has('boards') ? 'init --bmc RANGE' : 'init', file)}`,
+          `To add what is missing, run again: ${suggestCommand(missed.has('server UUIDs') ? 'init --bmc RANGE' : 'init', file)}`,
         ]
       : []),
     '',
@@ -103,7 +103,7 @@ function withFailures(row: Row, failures: ReadonlyMap<string, readonly Unread[]>
   const unread = failures.get(isRelayed ? lxd.server : row.name) ?? [];
   if (unread.length === 0) return row;
   const steps = unread.map(
-    ({ name, reason }) => `! ${name === undefined ? 'Not read' : `${name} was not read`}: ${reason}`,
+    ({ name, reason }) => `! ${name === undefined ? 'Could not be read' : `${name} could not be read`}: ${reason}`,
   );
   const isGone = ({ isTarget, name }: Unread) =>
     isTarget && name !== DATABASES_TARGET && !lxd.members.some((member) => member.name === name);
@@ -121,11 +121,13 @@ function describeTrust({ lxd }: Discovery, { sources }: Config): readonly string
   if (access.server_certificate ?? access.server_fingerprint) return lxd.acmeDomains ? [`! ${pinnedAcmeAdvice}.`] : [];
   const { ca_file: caFile, server_name: serverName } = access;
   return serverName
-    ? [`Verified by ${describeAuthority({ serverName, caFile })}, so a renewed certificate needs nothing.`]
+    ? [
+        `Verified by ${describeAuthority({ serverName, caFile })}, so you do not need to do anything when the certificate is renewed.`,
+      ]
     : [];
 }
 
-const notKnown = (name: string): Row => ({ mark: '!', name, text: 'unknown, because a request has failed' });
+const notKnown = (name: string): Row => ({ mark: '!', name, text: 'unknown, because a request failed' });
 
 /** The row of a layer without a source. @param problem why it has none */
 function describeUnread(
@@ -135,7 +137,7 @@ function describeUnread(
   steps: readonly string[],
 ): Row {
   const layer = layers.find(({ source }) => source === name);
-  const scope = lxd.rights?.scope === 'projects' ? 'what the certificate can see' : 'the cluster';
+  const scope = lxd.rights?.scope === 'projects' ? 'the projects that the certificate can see' : 'the cluster';
   if (!layer && missed.has(name === 'ceph' ? 'storage pools' : 'networks')) return notKnown(name);
   if (!layer) return { mark: '–', name, text: `not used by ${scope}` };
   if (layer.coverage === 'declared') return { mark: '–', name, text: 'listed in not_monitored' };
@@ -150,17 +152,17 @@ function describeNodes({ file, lxd, nodes }: Input, { sources }: Config): Row {
   const missing = names.filter((name) => !targets.some(({ member }) => member === name));
   if (missing.length === 0) return { mark: '✓', name: 'node', text: `node_exporter on ${enumerate(names)}` };
   if (missing.every((name) => nodes.some(({ member }) => member === name))) {
-    const text = `node_exporter runs on ${enumerate(missing)}, but sources.node.targets has no entry with this member`;
+    const text = `node_exporter runs on ${enumerate(missing)}, but sources.node.targets has no matching entry`;
     return { mark: '!', name: 'node', text, steps: [`To update the file, run: ${suggestCommand('init', file)}`] };
   }
   return {
     mark: '–',
     name: 'node',
-    text: `no node_exporter is read on ${enumerate(missing)}. For CPU, system disks, ZFS, RAID and SMART, run there:`,
+    text: `node_exporter is not set up for ${enumerate(missing)}. To monitor CPU, system disks, ZFS, RAID and SMART, install it there:`,
     steps: [
       INSTALL_WITH_SMART,
-      `It listens on port ${NODE_PORT} of all addresses. Then run: ${suggestCommand('init', file)}`,
-      'One with TLS, a password or another port is not found: add it to sources.node.',
+      `It listens on port ${NODE_PORT} on all addresses. Then run: ${suggestCommand('init', file)}`,
+      'init cannot detect a node_exporter that uses TLS, a password or another port. Add it to sources.node yourself.',
     ],
   };
 }
@@ -168,7 +170,7 @@ function describeNodes({ file, lxd, nodes }: Input, { sources }: Config): Row {
 function describeSmart({ withoutSmart: names = [] }: Input): readonly string[] {
   if (names.length === 0) return [];
   return [
-    `! node_exporter has no SMART data on ${enumerate(names)}, so a failing disk can go unnoticed. Run there:`,
+    `! node_exporter has no SMART data on ${enumerate(names)}, so a failing disk can go unnoticed. Install the SMART collectors there:`,
     `  ${INSTALL_SMART_COLLECTORS}`,
   ];
 }
@@ -178,13 +180,13 @@ function describeCeph(input: Input): Row {
   if (!ceph)
     return describeUnread('ceph', input, `no manager answers on port ${MANAGER_PORT}`, [
       ...enableCephMetrics(input.lxd),
-      'A manager with TLS, a password or another port is not found: add it to sources.ceph.',
+      'init cannot detect a manager that uses TLS, a password or another port. Add it to sources.ceph yourself.',
     ]);
   const addresses = input.ceph.unreachableMonitors.join(', ');
   const steps = [
-    `No monitor answers from this host${addresses && ` (${addresses})`}, so a lost quorum shows only as a silent Ceph.`,
+    `This host cannot reach any Ceph monitor${addresses && ` (${addresses})`}, so a lost quorum will only show up as Ceph not responding.`,
   ];
-  const monitors = ceph.conf ? `the monitors of ${ceph.conf}` : plural(ceph.monitors.length, 'monitor');
+  const monitors = ceph.conf ? `the monitors in ${ceph.conf}` : plural(ceph.monitors.length, 'monitor');
   const text = `${plural(ceph.managers.length, 'manager')}, ${monitors}`;
   const isUnreachable = !ceph.conf && ceph.monitors.length === 0 && input.ceph.monitors.length === 0;
   return { mark: '✓', name: 'ceph', text, steps: isUnreachable ? steps : [] };
@@ -197,8 +199,8 @@ function describeCephKey({ configured: { ceph }, file }: Input): readonly string
   const { failure_domain: domain, min_size: minSize } = ceph.pool_defaults;
   const hasMonitors = ceph.monitors.length > 0 || ceph.conf;
   return [
-    `! Without a key, ${domain && minSize ? '' : '"Reboot now?" and '}the wear and SMART data of the disks stay unknown.`,
-    `  ${hasMonitors ? 'To add it,' : 'It needs a monitor that this host reaches. Then'} run: ${suggestCommand('init', file)}`,
+    `! Without a Ceph key, rackwatch cannot ${domain && minSize ? '' : 'tell whether a server can reboot, or '}read disk wear and SMART data.`,
+    `  ${hasMonitors ? 'To add it,' : 'To add it, first make a Ceph monitor reachable from this host. Then'} run: ${suggestCommand('init', file)}`,
   ];
 }
 
@@ -206,8 +208,8 @@ function describeVswitches({ configured, file, lxd }: Input): readonly string[] 
   const names = listMembersWithoutVswitch(lxd, configured.ovn).map(({ name }) => name);
   if (names.length === 0) return [];
   return [
-    `! Open vSwitch is not read on ${enumerate(names)}, so its tunnels, errors and dropped packets stay unknown.`,
-    `  Let it listen, as the README of the source ovn describes. Then run: ${suggestCommand('init', file)}`,
+    `! Open vSwitch is not monitored on ${enumerate(names)}, so rackwatch cannot see its tunnels, errors or dropped packets.`,
+    `  Make it listen for connections, as described in src/sources/ovn/README.md. Then run: ${suggestCommand('init', file)}`,
   ];
 }
 
@@ -219,8 +221,10 @@ function describeOvn(input: Input): Row {
     return { mark: '✓', name: 'ovn', text };
   }
   if (ovn.northbound.length === 0) {
-    const steps = ['Allow this host to reach the ports 6641 and 6642 of the databases, or run rackwatch on a member.'];
-    return describeUnread('ovn', input, `no database answers on port ${NORTHBOUND_PORT} of a member`, steps);
+    const steps = [
+      'Allow this host to reach the OVN databases on ports 6641 and 6642, or run rackwatch on a cluster member.',
+    ];
+    return describeUnread('ovn', input, `no database answers on port ${NORTHBOUND_PORT} on any member`, steps);
   }
   const problem = 'its databases need a client certificate';
   const steps = copyOvnKeys(lxd, dirname(file));
@@ -232,7 +236,7 @@ function describeFrr(input: Input, config: Config): Row {
   const { frr } = input.configured;
   const unread = listNewRouters(input, frr).map(({ name }) => name);
   if (unread.length > 0) {
-    const text = `not read in ${enumerate(unread)}, so their BGP sessions and routes stay unknown, also to "Reboot now?"`;
+    const text = `not monitored in ${enumerate(unread)}, so rackwatch cannot see their BGP sessions and routes, or check them before a reboot`;
     return { mark: '!', name: 'frr', text, steps: [`To add them, run: ${suggestCommand('init', input.file)}`] };
   }
   if (frr) return { mark: '✓', name: 'frr', text: enumerate(frr.routers.map(({ name }) => name)) };
@@ -241,7 +245,7 @@ function describeFrr(input: Input, config: Config): Row {
   const text = 'no readable /etc/frr in any running container';
   const layer = input.layers.find(({ coverage, source }) => source === 'frr' && coverage === 'unread');
   if (!layer) return { mark: '–', name: 'frr', text };
-  const steps = ['If the routers run FRR elsewhere, add them to the source frr, with access by SSH.'];
+  const steps = ['If the routers run FRR elsewhere, add them to sources.frr with SSH access.'];
   return { mark: '!', name: 'frr', text: `BGP is used by ${layer.evidence}, but there is ${text}`, steps };
 }
 
@@ -249,7 +253,7 @@ function describeBmc(input: Input): Row {
   const { bmcs, configured, file, lxd, newBmcs } = input;
   const missing = listMembersWithoutBmc(input, configured.bmc);
   const steps = newBmcs?.isPowerDenied
-    ? ['! The power consumption stays unknown: the boards deny it to this user.']
+    ? ['! Power consumption is not monitored: this BMC user does not have permission to read it.']
     : [];
   if (missing.length === 0)
     return { mark: '✓', name: 'bmc', text: enumerate(lxd.members.map(({ name }) => name)), steps };
@@ -258,7 +262,7 @@ function describeBmc(input: Input): Row {
   return {
     mark: configured.bmc || bmcs.length > 0 ? '!' : '–',
     name: 'bmc',
-    text: `no BMC is read for ${enumerate(missing)}, so ${unknown} stay unknown`,
+    text: `no BMC is set up for ${enumerate(missing)}, so ${unknown} are not monitored`,
     steps: [`To add one, run: ${suggestCommand('init --bmc RANGE', file)}`, ...steps],
   };
 }

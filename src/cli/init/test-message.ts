@@ -20,17 +20,20 @@ const testRoute = { minDelayMs: 1000, maxDelayMs: 1000, reasonToSkip: undefined 
 export async function testReceivers(receivers: readonly Receiver[], alertmanager: Alertmanager, host: Host) {
   let areAccepted = true;
   for (const { name } of receivers) {
-    print(`  Sending a test message to ${name} (up to ${TEST_TIMEOUT_SECONDS} s)`);
+    print(`  Sending a test notification to ${name} (up to ${TEST_TIMEOUT_SECONDS} s)`);
     const startMs = Date.now();
     const { channel, mark } = await sendTest(alertmanager, name);
     if (mark === '✓') {
-      print(`✓ ${name} has accepted the test message`);
+      print(`✓ ${name} accepted the test notification`);
       continue;
     }
     areAccepted = false;
     const cause = mark === 'muted' ? 'a silence in Alertmanager mutes it' : await findCause(host, channel, startMs);
-    if (cause || mark === '✗') print(`✗ ${name} has not accepted the test message${cause ? `: ${cause}` : ''}`);
-    else print(`? ${name}: not proved, because Alertmanager also counts other messages that have not arrived`);
+    if (cause || mark === '✗') print(`✗ ${name} did not accept the test notification${cause ? `: ${cause}` : ''}`);
+    else
+      print(
+        `? ${name}: could not confirm delivery, because Alertmanager's counters also include other undelivered notifications`,
+      );
   }
   return areAccepted;
 }
@@ -85,8 +88,8 @@ const causes: readonly (readonly [RegExp, string])[] = [
   [/": (Proxy Authentication Required|Unauthorized|Forbidden)/, 'the proxy returned "$1"'],
   [/unknown authority/, 'its certificate is not trusted; is ca-certificates installed?'],
   [/x509: /, 'its certificate is not valid'],
-  [/HTTP response to HTTPS client|does not advertise the STARTTLS/, 'the server has no TLS'],
-  [/dial tcp: lookup /, 'the name of the server cannot be resolved'],
+  [/HTTP response to HTTPS client|does not advertise the STARTTLS/, 'the server does not support TLS'],
+  [/dial tcp: lookup /, 'the server name cannot be resolved'],
   [/connection refused|no route to host|network is unreachable/, '$&'],
   [/(?:auth|command): ([45]\d\d) /, 'the mail server returned $1'],
   [/deadline exceeded|i\/o timeout/, `no answer after ${TEST_TIMEOUT_SECONDS} s`],

@@ -38,8 +38,7 @@ export const listenHint =
 export function parseToken(input: string): TrustToken {
   const [text = ''] = tokenPattern.exec(input) ?? [];
   const content = decode(text);
-  if (!content)
-    throw new Error(`this is not a trust token, or a part of it is missing: ${newTokenHint}. ${listenHint}`);
+  if (!content) throw new Error(`this is not a trust token, or part of it is missing: ${newTokenHint}. ${listenHint}`);
   // The server would accept it, and rackwatch would use up the token of a new member.
   if (content.server_name !== undefined) throw new Error(`this token is for a new cluster member: ${newTokenHint}`);
   // Without an expiry, the date is in the year 1.

@@ -51,7 +51,7 @@ test('a login only goes to a secret file', async () => {
   expect(result).toEqual({ url_file: 'secrets/proxy.url', no_proxy: ['.lan'] });
   expect(read('secrets/proxy.url')).toBe(`${address}\n`);
   expect(statSync(join(folder, 'secrets/proxy.url')).mode & 0o777).toBe(0o640);
-  expect(output).toContain('Some entries of no_proxy');
+  expect(output).toContain('Some no_proxy entries');
   expect(output).not.toMatch(/alice|s3/);
 });
 

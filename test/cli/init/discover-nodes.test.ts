@@ -13,7 +13,7 @@ test('prints the line that installs node_exporter, and each later run adds those
   expect(first.config.sources.node).toBeUndefined();
   expect(first.output).toContain(INSTALL);
   const second = await runInit({ endpoint, config: first.file }, { nodes: nodes.slice(0, 1) });
-  expect(second.output).toContain('no node_exporter is read on m2 and m3');
+  expect(second.output).toContain('node_exporter is not set up for m2 and m3');
   const third = await runInit({ endpoint, config: first.file }, { nodes });
   expect(third.config.sources.node.targets).toEqual(members.map((member, index) => ({ member, url: nodes[index] })));
   expect(third.output).not.toContain(INSTALL);

@@ -4,7 +4,7 @@ export const TOPIC = 'http://127.0.0.1:2586/hunter2';
 /** The questions of `init` about notifications and probes, and the answers of the lab of the first steps. */
 export const firstDialogue = (mailServer: string, webhook: string) =>
   [
-    ['Notify by', 'mail'],
+    ['How do you want to be notified', 'mail'],
     ['Recipients', 'ops@example.org'],
     ['Sender', ''],
     ['Mail server', mailServer],
@@ -13,13 +13,13 @@ export const firstDialogue = (mailServer: string, webhook: string) =>
     ['Also notify by', 'webhook'],
     ['URL', `${webhook}/${PASSWORD}`],
     ['Also notify by', 'ntfy'],
-    ['URL of the topic', TOPIC],
+    ['Topic URL', TOPIC],
     ['Access token', ''],
     ['Also notify by', ''],
-    ['Address at which you open rackwatch', ''],
+    ['Address of the rackwatch web UI', ''],
     ['Require a login', ''],
-    ['Test the TCP ports', 'y'],
-    ['Send a report of the week', 'y'],
+    ['Probe the TCP ports', 'y'],
+    ['Send the weekly report', 'y'],
   ] as const;
 
 /** `USER:PASSWORD` from the output of `init`. */
@@ -28,9 +28,9 @@ export const readLogin = (screen: string): string =>
 
 /** The last questions, if root sets up the service at a terminal. */
 export const startDialogue = [
-  ['Start or restart the service', ''],
+  ['Start or restart the rackwatch service', ''],
   ['Configure and start Prometheus', ''],
 ] as const;
 
 /** The last question before `init` writes its files. */
-export const sitesQuestion = ['Web sites to check', ''] as const;
+export const sitesQuestion = ['Websites to monitor', ''] as const;

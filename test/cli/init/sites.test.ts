@@ -21,7 +21,7 @@ test('only a bare name may also have HTTP', () => {
 
 test.each(['tcp://example.net:25', '*.example.net', 'example..net', 'example.net:0', 'https://'])(
   '%s is refused',
-  (text) => expect(() => parseSites([text])).toThrow('is not a web site'),
+  (text) => expect(() => parseSites([text])).toThrow('is not a website'),
 );
 
 test.each(['me:hunter2@example.net', 'https://me:hun/ter2@example.net/', 'ftp://example.net/?key=hunter2'])(

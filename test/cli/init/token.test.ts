@@ -31,7 +31,7 @@ test('reads a token after the heading that lxc prints', () => {
 });
 
 test.each([
-  [['--token', token.slice(0, 150)], 1, 'this is not a trust token, or a part of it is missing'],
+  [['--token', token.slice(0, 150)], 1, 'this is not a trust token, or part of it is missing'],
   [['--endpoint', token.slice(0, 150)], 1, 'this is not a trust token'],
   [['--token', encode({ server_name: 'm4', ...content })], 1, 'this token is for a new cluster member'],
   [['--token', token, '--key', 'lxd.key'], 1, '--token creates a key'],

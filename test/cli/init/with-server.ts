@@ -37,7 +37,7 @@ export function testTokens(server: 'lxd' | 'incus', client: (...args: string[]) 
     expect(output).not.toContain(token.slice(0, 20));
     expect(await runCommand('check', '--strict', '--config', file)).toMatchObject({ code: 0, stderr: '' });
     expect(await runCommand('dump', '--config', file)).toMatchObject({ code: 0, stderr: '' });
-    await expectRefusal(token, 'the server does not know the token: it was used or revoked');
+    await expectRefusal(token, 'the server does not recognize the token: it was already used or revoked');
     expect((await runInit({ token, config: file })).output).toContain('but the server already trusts');
   });
 
@@ -56,7 +56,7 @@ export function testTokens(server: 'lxd' | 'incus', client: (...args: string[]) 
       change(token, { fingerprint: '0'.repeat(64) }),
       'the token is for the fingerprint 000000000000',
     );
-    await expectRefusal(change(token, { secret: '0'.repeat(64) }), 'the server does not know the token');
+    await expectRefusal(change(token, { secret: '0'.repeat(64) }), 'the server does not recognize the token');
     const hanging = createServer((socket) => socket.on('error', () => undefined).resume()).listen(0, '127.0.0.1');
     await once(hanging, 'listening');
     onTestFinished(() => void hanging.close());

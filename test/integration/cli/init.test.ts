@@ -40,7 +40,7 @@ test('discovers the cluster, the OVN databases and the routers from one endpoint
   const { file, output: stdout } = await runInit(access, { databases });
   expect(stdout).toContain('✓ lxd   3 members, LXD 5.21.4\n');
   expect(stdout).toContain('✓ ovn   3 northbound servers, 0 southbound\n');
-  expect(stdout).toContain('! frr   not read in frr1, frr2 and frr3, so their BGP sessions');
+  expect(stdout).toContain('! frr   not monitored in frr1, frr2 and frr3, so rackwatch cannot see their BGP sessions');
   expect(stdout).toMatch(/^! ceph {2}used by .*, but no manager answers/m);
   expect(stdout).toContain('– bmc   ');
   const text = readFileSync(file, 'utf8');
@@ -120,9 +120,9 @@ test('extends a configuration with keys of an earlier release', async () => {
 test.each([
   [
     ['--config', '/nowhere/rackwatch.yaml'],
-    '/nowhere/rackwatch.yaml cannot be written: the folder /nowhere does not exist',
+    '/nowhere/rackwatch.yaml cannot be written: the directory /nowhere does not exist',
   ],
-  [['--config', '/dev/null/x'], '/dev/null/x cannot be written: /dev/null is not a folder'],
+  [['--config', '/dev/null/x'], '/dev/null/x cannot be written: /dev/null is not a directory'],
   [['--endpoint', 'y'], 'invalid LXD or Incus endpoint: y: use https://HOST:8443 or unix:///PATH/unix.socket'],
   [['--endpoint', 'http://192.0.2.1:8443'], 'invalid LXD or Incus endpoint: http://192.0.2.1:8443'],
   [['--certificate', '/nowhere/lxd.crt'], '/nowhere/lxd.crt does not exist: the commands above create it'],

@@ -82,7 +82,7 @@ describeLab(['tarball', 'bundle'], () => {
       ln -s 'a b/bin/rackwatch' first; ln -s first rw; ln -s 'a b/bin/rackwatch-reboot' loop`);
     expect(await onHost('/opt/loop --help')).toMatch(/^usage: rackwatch-reboot/);
     const screen = await onHost(`cd /opt/own; ${asUser('nobody')} ../rw init ${options}`);
-    expect(screen).toContain("For the service, run: sudo '/opt/a b/bin/rackwatch' init\n");
+    expect(screen).toContain("To set up the service instead, run: sudo '/opt/a b/bin/rackwatch' init\n");
     expect(screen).toContain("Next: '/opt/a b/bin/rackwatch' serve\n");
   });
 

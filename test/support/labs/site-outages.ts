@@ -68,7 +68,7 @@ export function testSiteOutages(release: 'lxd' | '6' | '7'): void {
   test('init links the site to its instance, and offers the DNS of the bridges only on the server', slow, async () => {
     for (const { output } of [onServer, elsewhere])
       expect(output).toContain(`✓ ${SITE} returns 200.\n  It is served by proxy. The probe goes straight to 10.`);
-    expect(onServer.output.match(/^✓ The DNS server of \w+/gm)).toHaveLength(2);
+    expect(onServer.output.match(/^✓ The DNS server for \w+/gm)).toHaveLength(2);
     expect(elsewhere.output).not.toContain('DNS server');
     expect(await pass(6, 120)).toEqual([[], []]);
   });

@@ -66,7 +66,7 @@ describeLab(['lxd', 'ceph', 'frr', 'bmc'], () => {
     const first = await runInit({ config, token }, surroundings, ['y', '', 'n', '', ...ofBmcs]);
 
     expect(first.output).toMatch(
-      /Without a key, "Reboot now\?".*✓ frr {3}router\n! bmc {3}no BMC is read for server-3/s,
+      /Without a Ceph key, rackwatch cannot tell whether a server can reboot.*✓ frr {3}router\n! bmc {3}no BMC is set up for server-3/s,
     );
     expect((await preflight()).stdout).toContain('give rackwatch init the key of Ceph');
 
@@ -75,7 +75,7 @@ describeLab(['lxd', 'ceph', 'frr', 'bmc'], () => {
     const otherKey = (await run('ceph-authtool', ['--gen-print-key'])).trim();
     const answers = ['', 'n', otherKey, '[client.rackwatch]', `\tkey = ${key}`, ''];
     const { output, text } = await runInit({ config, bmc: listBmcs(1, 2, 3) }, surroundings, answers);
-    expect(output).toMatch(/The key of Ceph does not work.*✓ bmc {3}server-\d, server-\d and server-\d\n/s);
+    expect(output).toMatch(/The Ceph key does not work.*✓ bmc {3}server-\d, server-\d and server-\d\n/s);
     for (const secret of [key, otherKey, monitor.password()])
       expect(first.output + output + text).not.toContain(secret);
     expect(readFileSync(join(folder, 'secrets/ceph.key'), 'utf8')).toBe(`${key}\n`);

@@ -31,7 +31,7 @@ export async function offerUpdates(file: ConfigFile, discovery: Discovery, searc
   const offer = async (title: string, changes: readonly Change[]): Promise<boolean> => {
     if (changes.length === 0) return false;
     print(title, ...describeChanges(changes));
-    if (!(await prompt.recommend(`Change this in ${file.path}?`, 'Yes (--yes).'))) return false;
+    if (!(await prompt.recommend(`Apply these changes to ${file.path}?`, 'Yes (--yes).'))) return false;
     file.update(applyChanges(file.read(), changes));
     return true;
   };
@@ -45,7 +45,7 @@ export async function offerUpdates(file: ConfigFile, discovery: Discovery, searc
   const moved = await Promise.all([findMovedEndpoints(input), findMovedMembers(input), findMovedServers(input)]);
   const ofBmcs = await findMovedBmcs(input, bmcAddresses.length, prompt);
   await offer('The cluster has new addresses:', [...findMovedSocket(input), ...moved.flat(), ...ofBmcs]);
-  await offer('These members have a new name:', await findRenamedMembers(read()));
+  await offer('These members have been renamed:', await findRenamedMembers(read()));
   await offer('These BGP roles are outdated:', await findChangedRoles(read()));
   return file.load();
 }

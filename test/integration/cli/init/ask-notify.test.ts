@@ -46,7 +46,7 @@ test('explains a wrong answer without repeating it, and asks again', async () =>
     'y',
   );
   expect(config.notify).toBeUndefined();
-  expect(output).toContain('Not a kind of receiver: did you mean ntfy?\n');
+  expect(output).toContain('That is not one of the choices: did you mean ntfy?\n');
   expect(output).toContain('Not added: the URL must start with https:// or http://\n');
   expect(output).toContain('Not added: chat_id: ');
   expect(output).toContain('– no receiver: alerts reach nobody');
@@ -124,5 +124,5 @@ test('a second run proposes the weekly report for an existing receiver, with the
   const { config, output } = await runInit({ config: file }, {}, ['n', 'y']);
   expect(config.notify[1]).toEqual({ slack: { url_file: 'secrets/slack.url' }, weekly_report: true });
   expect(output).toContain('notify.1.weekly_report, expectations.state_file.');
-  expect((await runInit({ config: file }, {}, [])).output).not.toContain('Send a report');
+  expect((await runInit({ config: file }, {}, [])).output).not.toContain('Send the weekly report');
 });

@@ -55,7 +55,7 @@ const added = { member: 'abydos', address: '127.0.0.1' };
 
 test('a missing BMC is named, and added once with the login of the others', async () => {
   const config = withoutFirstBmc();
-  expect((await runInit({ config })).output).toMatch(/^! bmc +no BMC is read for abydos, so power supplies/m);
+  expect((await runInit({ config })).output).toMatch(/^! bmc +no BMC is set up for abydos, so power supplies/m);
   for (const _run of [1, 2]) {
     const result = await runInit({ config, bmc: '127.0.0.1' });
     expect(result.config.sources.bmc.targets.slice(2)).toEqual([added]);
@@ -79,7 +79,7 @@ test.each([
 test('a BMC that refuses that login gets its own, or is left out', async () => {
   const options = { config: withoutFirstBmc({ user: 'other' }), bmc: '127.0.0.1' };
   const skipped = await runInit(options);
-  expect(skipped.output).toMatch(/login at the BMC of abydos has failed.*no BMC is read for abydos/s);
+  expect(skipped.output).toMatch(/Could not log in to the BMC for abydos.*no BMC is set up for abydos/s);
   const { config, folder, output } = await runInit(options, {}, ['', '', 'monitor', 'hunter2', 'monitor', 'demo']);
   expect(config.sources.bmc.targets[2]).toEqual({ ...added, user: 'monitor', password_file: 'secrets/bmc.password' });
   expect([readFileSync(join(folder, 'secrets/bmc.password'), 'utf8'), output.includes('hunter2')]).toEqual([

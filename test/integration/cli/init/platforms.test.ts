@@ -42,7 +42,9 @@ describe('MicroCloud', () => {
     expect(output.match(/^[✓!] \w+/gm)).toEqual(['✓ lxd', '! ceph', '! ovn']);
     expect(output).toContain('used by the storage pools remote and remote-fs, but no manager answers');
     expect(output).toContain('  sudo microceph.ceph mgr module enable prometheus\n');
-    expect(output).toContain('A manager with TLS, a password or another port is not found: add it to sources.ceph.');
+    expect(output).toContain(
+      'init cannot detect a manager that uses TLS, a password or another port. Add it to sources.ceph yourself.',
+    );
     expect(output).toContain(`  ssh 192.0.2.11 sudo cat ${pki}/client-privkey.pem | install -m 640 /dev/stdin `);
     expect(output).toContain('not_monitored: [ceph, ovn]\n');
     expect(text).toContain('# Pools used by LXD: lxd_remote, lxd_cephfs_data.');
@@ -98,7 +100,7 @@ describe('MicroCloud', () => {
       managers: { 'http://192.0.2.11:9283': managerPage(cephHosts) },
     });
     expect(config.sources.ceph.monitors).toBeUndefined();
-    expect(output).toContain('No monitor answers from this host (198.51.100.11, 198.51.100.12, 198.51.100.13)');
+    expect(output).toContain('This host cannot reach any Ceph monitor (198.51.100.11, 198.51.100.12, 198.51.100.13)');
   });
 
   test('on a member, prefers the list of MicroOVN to an outdated setting, and keeps a server that is down', async () => {
@@ -211,7 +213,7 @@ describe('incus-deploy', () => {
 
   test('does not tick databases that this host does not reach', async () => {
     const { output } = await initOn(incusDeploy, { unread: { ovn: [{ name: 'ovn', reason: 'no route' }] } });
-    expect(output).toMatch(/^! ovn {3}3 northbound servers, 0 southbound\n +! ovn was not read: no route\n/m);
+    expect(output).toMatch(/^! ovn {3}3 northbound servers, 0 southbound\n +! ovn could not be read: no route\n/m);
   });
 });
 
@@ -277,5 +279,5 @@ test('with hidden settings, the address of a bridge comes from its state, and a 
   expect(config.sources.dns.resolvers).toEqual([
     { names: ['_gateway.lxd'], servers: [{ name: 'lxdbr0', address: '10.94.0.1', member: 'm2' }] },
   ]);
-  expect((await initOn(hidden, { routes })).output).toContain('This identity cannot see dns.domain.');
+  expect((await initOn(hidden, { routes })).output).toContain('rackwatch does not have permission to read dns.domain.');
 });

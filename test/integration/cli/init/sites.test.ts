@@ -117,7 +117,7 @@ describe('a bare host name', () => {
       'a site at another provider, beside a default site with a wildcard certificate',
       { [`${PUBLIC}:443`]: [page('Basket'), foreign], [`${SERVER}:443`]: [page('Welcome'), wildcard] },
       secure,
-      'No published port was found',
+      'init found no published port',
     ],
     [
       'a site at another provider, beside a default site that repeats the name',
@@ -126,7 +126,7 @@ describe('a bare host name', () => {
         [`${SERVER}:80`]: [({ headers }, response) => void response.end(headers.host)],
       },
       plain,
-      'No published port was found',
+      'init found no published port',
     ],
     [
       'a single site with a certificate from its own CA',
@@ -175,7 +175,9 @@ test.each([
   const anySite: RequestListener = ({ url }, response) => void response.end(String(paths.push(url) && 'Welcome'));
   const surroundings = await internet({ [`${SERVER}:80`]: [anySite] });
   const { config, output } = await runInit(access, surroundings, ['y', '', 'n', SITE, answer]);
-  expect(output).toContain(`gitea at ${SERVER}:80 answers, but does so for any name. Is that this site?`);
+  expect(output).toContain(
+    `gitea at ${SERVER}:80 responds, but it does so for any host name. Does it serve this site?`,
+  );
   expect(config.sources.probes).toEqual({ targets: [entry] });
   expect(new Set(paths)).toEqual(new Set(['/']));
 });
@@ -206,7 +208,7 @@ test('a second run adds the new sites to a list in any form, and keeps the comme
 test('at a terminal, a wrong answer is asked for again', async () => {
   const surroundings = { ...(await internet({ [`${SERVER}:443`]: [shop, own] })), isTerminal: true };
   const { config, output } = await runInit(access, surroundings, ['y', '', 'n', 'ftp://example.net', SITE]);
-  expect(output).toContain('ftp://example.net is not a web site');
+  expect(output).toContain('ftp://example.net is not a website');
   expect(config.sources.probes.targets).toEqual([linked(secure)]);
 });
 
@@ -222,7 +224,7 @@ describe('the DNS of the bridge', () => {
     const surroundings = { routes: { [GATEWAY]: source }, resolvers };
     const { config, file, output } = await runInit(access, surroundings);
     expect(config.sources.dns).toEqual({ resolvers: [group] });
-    expect(output).toContain(`✓ The DNS server of lxdbr0 at ${GATEWAY} resolves _gateway.incus.`);
+    expect(output).toContain(`✓ The DNS server for lxdbr0 at ${GATEWAY} resolves _gateway.incus.`);
     expect((await runInit({ config: file }, surroundings)).output).not.toContain('DNS server');
   });
 
@@ -230,16 +232,19 @@ describe('the DNS of the bridge', () => {
     const routed = await runInit(access, { routes: { [GATEWAY]: '192.168.1.20' }, resolvers });
     expect(routed.output).not.toContain('DNS server');
     const declined = await runInit(access, { routes: { [GATEWAY]: GATEWAY }, resolvers }, ['y', '', 'y', '', 'n']);
-    expect([declined.output.includes('Check the DNS server'), declined.config.sources.dns]).toEqual([true, undefined]);
+    expect([declined.output.includes('Monitor the DNS server'), declined.config.sources.dns]).toEqual([
+      true,
+      undefined,
+    ]);
   });
 
   test.each([
-    [{ [GATEWAY]: [] }, 'it does not know _gateway.incus'],
+    [{ [GATEWAY]: [] }, 'it cannot resolve _gateway.incus'],
     [{}, 'connection refused'],
   ])('is not added unless it answers correctly', async (others, reason) => {
     const { config, output } = await runInit(access, { routes: { [GATEWAY]: GATEWAY }, resolvers: others });
     expect(config.sources.dns).toBeUndefined();
-    expect(output).toContain(`is not added: ${reason}`);
+    expect(output).toContain(`was not added: ${reason}`);
   });
 
   test('joins the resolvers of the owner', async () => {

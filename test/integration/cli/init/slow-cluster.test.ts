@@ -45,7 +45,7 @@ test.each([
   const endpoint = await startPlatform({ ...platform, fails: (url) => isBusy && paths.test(url) });
   const { file, output } = await runInit({ endpoint }, {}, []);
   for (const subject of subjects) expect(output).toContain(`! The ${subject} were not read completely: /1.0/`);
-  expect(output).toContain(`! ${unknown}  unknown, because a request has failed`);
+  expect(output).toContain(`! ${unknown}  unknown, because a request failed`);
   isBusy = false;
   const second = await runInit({ config: file }, {}, []);
   expect(second.config.sources.lxd.links).toEqual(links);

@@ -33,7 +33,7 @@ test.each([
   const host = createHost();
   const { code, config, hasWritten, output } = await initOn(host, {}, answers, isTerminal);
   expect([code, hasWritten, host.changes, config.links?.alertmanager]).toEqual([0, false, [], undefined]);
-  expect(output).toContain('! prometheus-alertmanager listens beyond loopback on port 9093 and 9094');
+  expect(output).toContain('! prometheus-alertmanager is open to the network on port 9093 and 9094');
   expect(output).toContain('init --start');
   expect(output).not.toContain('✓ ntfy');
 });
@@ -77,7 +77,7 @@ test.each([
   ['etc/systemd/system/prometheus.service.d/override.conf', '[Service]', /override\.conf masks or changes a unit/],
   ['run/systemd/system/prometheus-alertmanager.service', '', /masks or changes a unit/],
   ['proc/net/tcp6', listener(9090, 0), /another program listens on port 9090/],
-  ['var/lib/dpkg/status', '', /prometheus is not installed.*--no-install-recommends/s],
+  ['var/lib/dpkg/status', '', /prometheus package is not installed.*--no-install-recommends/s],
 ])('with a changed %s, only the pages start, and only --start fails', async (path, text, reason) => {
   for (const start of [true, false]) {
     const host = createHost();
@@ -98,7 +98,7 @@ test('names both old releases of Ubuntu 22.04, and does not propose them', async
 });
 
 test.each([
-  ['links: { prometheus: "http://192.0.2.1:9090" }', 'links.prometheus names an existing setup'],
+  ['links: { prometheus: "http://192.0.2.1:9090" }', 'links.prometheus points to an existing setup'],
   [
     'notify: [{ mail: { to: [a@example.org], from: a@example.org, server: "192.0.2.1:2465", tls: implicit } }]',
     'Alertmanager 0.31 or newer; this is 0.25',
@@ -112,7 +112,7 @@ test.each([
 
 test.each([
   [{ isRoot: false }, 'needs root'],
-  [{ root: '/nowhere' }, 'systemd does not run'],
+  [{ root: '/nowhere' }, 'systemd is not running'],
   [{ serviceConfig: '/nowhere/rackwatch.yaml' }, 'the service reads /nowhere/rackwatch.yaml'],
 ])('--start fails before it spends a token: %j', async (difference, reason) => {
   const host = createHost();

@@ -57,7 +57,7 @@ describe('a member has a new address', () => {
     await cluster.apply();
     const result = await runInit({ config }, readsSources, answers);
     expect([result.text, marks(result.output)]).toEqual([text, ['! lxd', '! node']]);
-    expect(result.output).toMatch(/! m3 was not read: .*127\.0\.71\.3/);
+    expect(result.output).toMatch(/! m3 could not be read: .*127\.0\.71\.3/);
   });
 
   test('the endpoints of other sources follow, and a password in a URL is kept but not shown', async () => {

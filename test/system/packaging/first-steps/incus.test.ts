@@ -34,7 +34,7 @@ describeLab(['incus6', 'monitoring host', 'debian package'], () => {
         return {
           screen: await host.type(`set -e\n${firstCommands}`, [
             ...dialogue,
-            ['Addresses of the BMCs', ''],
+            ['BMC addresses', ''],
             sitesQuestion,
             ...startDialogue,
           ]),

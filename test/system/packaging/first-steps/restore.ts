@@ -29,13 +29,13 @@ export async function restoreOnNewHost({ host: old, login, network, tree }: Inst
     init,
   ];
   const screen = await host.type(`set -e\n${steps.join('\n')}`, [
-    ['Addresses of the BMCs', ''],
+    ['BMC addresses', ''],
     sitesQuestion,
     ...startDialogue,
   ]);
   expect(await host.asRoot('id -u rackwatch')).not.toBe(await old.asRoot('id -u rackwatch'));
   expect(screen).toContain('✓ incus');
-  expect(screen).toContain('✓ mail has accepted the test message');
+  expect(screen).toContain('✓ mail accepted the test notification');
 
   const url = `http://${address}:9947`;
   const alertingFiles = await host.asRoot('grep -rh :9947 /etc/prometheus');

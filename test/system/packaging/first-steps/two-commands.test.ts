@@ -20,14 +20,14 @@ const createToken = async () =>
   (await shell('s1', block('sh', /^lxc config trust add --name rackwatch$/m), '/')).trim().split('\n').at(-1) ?? '';
 
 const dialogue = [
-  ['Notify by', 'ntfy'],
-  ['URL of the topic', TOPIC],
+  ['How do you want to be notified', 'ntfy'],
+  ['Topic URL', TOPIC],
   ['Access token', ''],
   ['Also notify by', ''],
-  ['Address at which', ''],
+  ['Address of the rackwatch web UI', ''],
   ['Require a login', ''],
-  ['Test the TCP ports', ''],
-  ['Send a report', ''],
+  ['Probe the TCP ports', ''],
+  ['Send the weekly report', ''],
   sitesQuestion,
   ...startDialogue,
 ] as const;
@@ -67,7 +67,7 @@ describeLab(['lxd', 'monitoring host', 'debian package'], () => {
 
     test('the commands of the README end with the pages and a message in ntfy', async () => {
       const screen = await host.type(`set -e\n${firstCommands}`, [['Token', await createToken()], ...dialogue]);
-      expect(screen).toMatch(/✓ ntfy has accepted the test message\s+Open http/);
+      expect(screen).toMatch(/✓ ntfy accepted the test notification\s+Open http/);
       expect(screen).not.toContain(PASSWORD);
       expect(await fetchText(`http://${address}:9947/`, readLogin(screen))).toContain('rackwatch');
       expect((await host.readTopic(TOPIC))[0]).toMatchObject({ title: TITLE });
@@ -142,11 +142,11 @@ describeLab(['lxd', 'monitoring host', 'debian package'], () => {
       ]);
       const screen = await host.run(START);
       expect(screen.match(/^([✓✗?] (ntfy|heartbeat)|exit).*/gm)).toEqual([
-        '✓ ntfy has accepted the test message',
-        '✗ ntfy-2 has not accepted the test message: connection refused',
-        '✗ ntfy-3 has not accepted the test message: the server returned HTTP 403',
-        '✓ ntfy-4 has accepted the test message',
-        '✓ heartbeat has accepted the test message',
+        '✓ ntfy accepted the test notification',
+        '✗ ntfy-2 did not accept the test notification: connection refused',
+        '✗ ntfy-3 did not accept the test notification: the server returned HTTP 403',
+        '✓ ntfy-4 accepted the test notification',
+        '✓ heartbeat accepted the test notification',
         'exit 1',
       ]);
       expect(screen).not.toContain(PASSWORD);
