@@ -16,8 +16,8 @@ const { scripts } = JSON.parse(readFileSync(`${root}package.json`, 'utf8')) as {
 /** The scripts whose files `npm run check` compares. */
 const generators = [...(scripts['check'] ?? '').matchAll(/npm run -s (\S+) -- --check/g)].map(([, name = '']) => name);
 
-/** Pages in which a generator only replaces tables. */
-const handWritten = ['alerts/runbooks/README.md', 'docs/sources.md'];
+/** Pages in which a generator only replaces tables or examples. */
+const handWritten = ['alerts/runbooks/README.md', 'docs/metrics.md', 'docs/sources.md'];
 
 /** Tests and `npm run released` write these folders. */
 const RECORDED = /^test\/(.+\/golden|released\/[0-9a-f]{7})\//;

@@ -1,8 +1,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { parse, stringify } from 'yaml';
+import { listReceivers } from '../../src/cli/configure/receivers.ts';
+import { receiverKinds } from '../../src/config/notify.ts';
+import { parseConfig } from '../../src/config/problems.ts';
+import { configSchema } from '../../src/config/schema.ts';
+import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
 import { root } from '../../tools/docs/generated-files.ts';
 import { readMenu } from '../../tools/docs/menu.ts';
+import { readExample } from '../../tools/docs/source-examples.ts';
 import { block, firstCommands } from './recipes.ts';
 
 const read = (file: string): string => readFileSync(root + file, 'utf8');
@@ -22,7 +29,29 @@ test('the README, and so the menu of the site, lists each page of docs/ once', (
   );
 });
 
-test.each(sources.map(({ name }) => name))('the manual links to the setup of the source %s', (name) => {
-  const row = new RegExp(`^\\| [^|]+ \\| \`${name}\` \\|.*\\(\\.\\./src/sources/${name}/README\\.md`, 'm');
-  expect(read('docs/sources.md')).toMatch(row);
+test.each(sources.map(({ name }) => name))('the manual has an example of the source %s, and links to it', (name) => {
+  expect(read('docs/sources.md')).toContain(readExample(name));
+  expect(read('docs/sources.md')).toContain(`(../src/sources/${name}/README.md)`);
+});
+
+const guides = ['accept', 'deployment', 'notifications', 'probes'].map((name) => `docs/${name}.md`);
+
+/** The YAML blocks of a page, except for Prometheus' own configuration. */
+const readExamples = (file: string) =>
+  [...read(file).matchAll(/^( *)```yaml\n(.*?)^\1```$/gms)]
+    .map(([, , text = '']) => parse(text) as Record<string, unknown>)
+    .filter((example) => !('scrape_configs' in example));
+
+const toConfig = (example: object) =>
+  parseConfig(configSchema(sources, insights), stringify({ ...parse(readExample('lxd')), ...example }), 'example');
+
+test.each(['README.md', ...guides])('the configuration examples of %s are valid', (file) => {
+  const examples = readExamples(file);
+  expect(examples).not.toEqual([]);
+  for (const example of examples) expect(() => toConfig(example)).not.toThrow();
+});
+
+test('the guide to notifications has an example of each kind of receiver', () => {
+  const receivers = readExamples('docs/notifications.md').flatMap((example) => listReceivers(toConfig(example).notify));
+  expect(new Set(receivers.map(({ kind }) => kind))).toEqual(new Set(receiverKinds));
 });

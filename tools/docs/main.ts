@@ -5,6 +5,7 @@ import { describeCommands } from './command-reference.ts';
 import { describeConfig, jsonSchema } from './config-reference.ts';
 import { root, updateFiles } from './generated-files.ts';
 import { describeErrors, describeInsights, describeOwnMetrics, describeSource } from './metric-reference.ts';
+import { withExamples } from './source-examples.ts';
 
 function* generateFiles(): Generator<[file: string, text: string]> {
   for (const source of sources) yield [`src/sources/${source.name}/METRICS.md`, describeSource(source)];
@@ -14,10 +15,11 @@ function* generateFiles(): Generator<[file: string, text: string]> {
   yield ['src/config/CONFIGURATION.md', describeConfig()];
   yield ['src/config/rackwatch.schema.json', jsonSchema()];
   yield ['docs/command-line.md', describeCommands()];
-  yield ['docs/sources.md', withSourceTable(readFileSync(`${root}docs/sources.md`, 'utf8'))];
+  yield ['docs/metrics.md', withSourceTable(readFileSync(`${root}docs/metrics.md`, 'utf8'))];
+  yield ['docs/sources.md', withExamples(readFileSync(`${root}docs/sources.md`, 'utf8'))];
 }
 
-/** Replaces the rows of the sources in the table of docs/sources.md. */
+/** Replaces the rows of the sources in the table of docs/metrics.md. */
 const withSourceTable = (page: string): string =>
   page.replace(
     /(\| source \| .*\n\|[-|]+\n)(?:\| `.*\n)*/,

@@ -9,15 +9,18 @@ export interface MenuGroup {
   readonly entries: readonly MenuEntry[];
 }
 
-/** The pages in the tables of the README's section "Manual", in their order, with those of the sources after the tasks. */
+/** "Get started" and "Guides". */
+const GROUPS_BEFORE_SOURCES = 2;
+
+/** The pages in the tables of the README's section "Manual", in their order, with the source pages after the guides. */
 export function readMenu(): readonly MenuGroup[] {
   const [, manual = ''] = readFileSync(`${root}README.md`, 'utf8').split(/^## Manual$/m);
   const groups = manual.split(/^### /m).slice(1).map(readGroup);
   return [
     { title: 'rackwatch', entries: [['Introduction', 'README.md']] },
-    ...groups.slice(0, 1),
+    ...groups.slice(0, GROUPS_BEFORE_SOURCES),
     { title: 'Setup of each source', entries: sources.map(({ name }) => [name, `src/sources/${name}/README.md`]) },
-    ...groups.slice(1),
+    ...groups.slice(GROUPS_BEFORE_SOURCES),
   ];
 }
 

@@ -9,7 +9,7 @@ export interface Judged {
   readonly availability: readonly Availability[];
 }
 
-/** Turns the faults that planned work covers into a maintenance. See "Planned work" in docs/accept.md. */
+/** Turns the faults that planned work covers into a maintenance. See "Planned work" in docs/detection.md. */
 export function applyPlannedWork(reach: Reach, judged: Judged, previous: readonly DatedFinding[]): Judged {
   const workOf = prepareCover(reach, judged, previous);
   const covered = new Map<unknown, DatedFinding>();

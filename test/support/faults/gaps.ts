@@ -2,7 +2,7 @@ import type { Miss } from './laws.ts';
 
 interface Gap {
   readonly miss: Miss;
-  /** Words of its entry under "What is not verified" in docs/chains.md. */
+  /** Words of its entry under "What is not verified" in docs/detection.md. */
   readonly documented: string;
 }
 
@@ -13,5 +13,5 @@ export const gaps: Readonly<Record<string, Gap>> = {
   'freeze-member-ovn-controller': { miss: 'unreported', documented: 'ovn-controller hangs' },
   'fill-member-system': { miss: 'false alarm', documented: 'lists a member as offline' },
   'mtu-router-v-lan': { miss: 'false alarm', documented: 'or drops its large packets' },
-  'unbridge-router-v-lan': { miss: 'false alarm', documented: 'A switch cuts off the host of rackwatch' },
+  'unbridge-router-v-lan': { miss: 'false alarm', documented: 'A switch cuts off the rackwatch host' },
 };

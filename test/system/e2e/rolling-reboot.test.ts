@@ -17,7 +17,8 @@ import { slowdown } from '../../support/labs/slowdown.ts';
 vi.setConfig({ testTimeout: 1_800_000 * slowdown });
 
 const page = readFileSync(new URL('../../../docs/rolling-reboot.md', import.meta.url), 'utf8');
-const [, loop = ''] = /```sh\n(.*?)```/s.exec(page) ?? [];
+const [documented] = /^rackwatch-reboot abydos .*/m.exec(page) ?? [];
+const loop = `bin/${documented}`;
 
 describeLab(['lxd', 'ceph', 'ovn', 'ovn25', 'frr', 'reboot'], () => {
   let rackwatch: Rackwatch;
