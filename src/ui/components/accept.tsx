@@ -41,7 +41,7 @@ export const RevokeButton = ({ children, ...subjects }: Subjects & Children) => 
 export type Choice = readonly [until: string, label: string];
 
 /** The script converts the time from the viewer's zone. */
-export const MORNING: Choice = ['08:00', 'Until the morning (08:00)'];
+export const MORNING: Choice = ['08:00', 'Until morning (08:00)'];
 
 interface MenuProps extends Subjects, Children {
   readonly label: string;
@@ -78,7 +78,7 @@ export function UntilMenu({ children, choices, commands, label, ...subjects }: M
           <>
             <code class="command">{commands.map((words) => commandOf(app, words)).join('\n')}</code>
             <p class="soft">
-              With <code>accept_by_http</code> and a login, this menu has buttons.
+              To get buttons in this menu, enable <code>accept_by_http</code> and set up a login.
             </p>
           </>
         )}
@@ -91,7 +91,7 @@ const choices: readonly Choice[] = [
   ['1h', 'For an hour'],
   MORNING,
   ['7d', 'For a week'],
-  ['end', `Until it ends, at most ${MAX_DAYS_UNTIL_END} days`],
+  ['end', `Until it ends (up to ${MAX_DAYS_UNTIL_END} days)`],
 ];
 
 /** The keys have to fit into the body of one request. */
@@ -119,14 +119,14 @@ export function Accept({ findings }: { readonly findings: readonly DatedFinding[
   return (
     <UntilMenu label="Accept…" {...subjects} choices={choices} commands={commands}>
       <p>
-        An accepted fault stays visible, but no longer notifies you or affects the state.
+        An accepted fault stays visible, but no longer notifies you or affects the overall state.
         {endsAfterRecovery && page.acceptToken !== undefined && ` ${AFTER_RECOVERY}`}
       </p>
     </UntilMenu>
   );
 }
 
-const AFTER_RECOVERY = 'The acceptance ends early after an hour without the outage.';
+const AFTER_RECOVERY = 'The acceptance ends early once the outage has been over for an hour.';
 
 /** One button for these acceptances, or their commands if the configuration allows no buttons. */
 export function EndAcceptances({ of }: { readonly of: readonly FindingId[] }) {

@@ -38,8 +38,8 @@ function AcceptanceRow({ acceptance, finding }: Row) {
             {inWordsOf(page, name)} <span class="soft">({acceptance.check})</span>
           </>
         )}
-        {!finding && <p>Not active now. If it returns, you are not notified.</p>}
-        {finding && finding.acceptedUntilMs === undefined && <p>It has become worse, so it notifies again.</p>}
+        {!finding && <p>Not active now. You won't be notified if it returns.</p>}
+        {finding && finding.acceptedUntilMs === undefined && <p>It has become worse, so you are notified again.</p>}
         <AcceptedUntil {...acceptance} />
       </div>
       <div class="actions">

@@ -19,9 +19,9 @@ export function PlanWork({ on: { name, thing } }: { readonly on: WorkScope }) {
   return (
     <UntilMenu label="Plan work…" field="planned" ids={[thing]} choices={choices} commands={[command]}>
       <p>
-        From now on, {isAll ? 'all faults' : `faults of ${inWordsOf(page, name)}`} count as maintenance, and notify
-        nobody. {isAll ? 'Whatever' : 'An outage of anything else notifies. Whatever'} is still broken or stopped at the
-        end notifies then.
+        Starting now, {isAll ? 'all faults' : `faults on ${inWordsOf(page, name)}`} count as maintenance and don't
+        notify you. You are still notified {!isAll && 'of outages elsewhere, and '}if anything is broken or stopped when
+        the work ends.
       </p>
       <p class="soft">{LIMITS_OF_WORK}</p>
     </UntilMenu>

@@ -42,7 +42,7 @@ describeLab('chromium', () => {
       await target.tap();
     };
     await tap('Accept…');
-    await tap('Until the morning (08:00)');
+    await tap('Until morning (08:00)');
     await page.getByRole('heading', { level: 1, name: /^Accepted outage: / }).waitFor();
     const [acceptance] = readAcceptances(stateFile).values();
     expect(new Date(acceptance?.untilMs ?? 0).toISOString()).toContain('T02:30:00');

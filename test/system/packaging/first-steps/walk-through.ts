@@ -82,7 +82,7 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
   expect(mail.text).toContain(card);
   // Of several faults of one kind, the title and the link have the first.
   const [name] = title.split(' ');
-  expect(await fetchText(card, login)).toMatch(new RegExp(`(lxc|incus) start ${name}.*Until the morning`, 's'));
+  expect(await fetchText(card, login)).toMatch(new RegExp(`(lxc|incus) start ${name}.*Until morning`, 's'));
   expect(mail.text + mail.html).not.toMatch(/Silence|\(or incus\)/);
   const readChecksums = () => readFileSync(host.hostPath('/etc/prometheus/rackwatch-checksums.json'), 'utf8');
   const checksums = readChecksums();
