@@ -9,8 +9,8 @@ const notFound = ({ params, path }: Visit): Content => ({
   body: (
     <Heading
       look="unknown"
-      title={`There is no ${Object.values(params).join('/') || `such ${path}`}`}
-      facts={['It may have been deleted, or its source does not answer.', <Link to="">Overview</Link>]}
+      title={`${Object.values(params).join('/') || `That ${path}`} was not found`}
+      facts={['It may have been deleted, or its source may not be responding.', <Link to="">Overview</Link>]}
     />
   ),
 });
@@ -20,10 +20,10 @@ const waiting = ({ app }: Visit): Content => ({
   body: (
     <Heading
       look="unknown"
-      title="Nothing has been read yet"
+      title="No data yet"
       facts={[
         app.config.read_interval === false
-          ? 'Only scrapes update this page, because read_interval is false.'
+          ? 'This page only updates when rackwatch is scraped, because read_interval is false.'
           : 'The first results take a few seconds.',
       ]}
     />

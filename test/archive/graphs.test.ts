@@ -93,8 +93,8 @@ test('a written row of uptime does not hide that the values cannot be written', 
 });
 
 test.each([
-  ['/instances/p/web', 'Uptime is not kept without expectations.state_file'],
-  ['/instances/p/web?range=year', 'graphs are only kept for a day'],
+  ['/instances/p/web', 'Set expectations.state_file to record uptime'],
+  ['/instances/p/web?range=year', 'to keep graphs for more than a day'],
   ['/history', 'Set expectations.state_file'],
   ['/week', 'Forecasts need expectations.state_file'],
 ])('without a state file, %s says: %s', (url, text) => {

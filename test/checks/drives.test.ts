@@ -170,7 +170,7 @@ test('the pages show the state and the age of the data, and no tick without a he
   ]);
   expect(textOf(page)).toContain('Replace the disk K1 in bay 1 of a');
   expect(['/osds/5', '/servers/a'].map((url) => rowsOf(renderAt(url, observed), 'Disks').length)).toEqual([1, 3]);
-  expect(textOf(renderAt('/search?q=k3', observed))).toContain('K3 disk of a');
+  expect(textOf(renderAt('/search?q=k3', observed))).toContain('K3 disk in a');
 });
 
 test("the wear in a sample replaces Ceph's own", () => {

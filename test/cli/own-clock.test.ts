@@ -167,10 +167,10 @@ test('with read_interval: false, a system that was not asked is not reported as 
       ),
     );
   expect(show('/')).toContain('read 1 min ago');
-  expect(show('/monitoring')).toContain('Only scrapes update these pages');
+  expect(show('/monitoring')).toContain('The web UI only updates when rackwatch is scraped');
   await vi.advanceTimersByTimeAsync(2 * MINUTE);
   expect([app.verdict().state, texts()]).toEqual(['unknown', ['has not been read recently']]);
-  expect(show('/')).toMatch(/^This is the state of 3 min ago\. Nothing has been read since\. Last known: /);
+  expect(show('/')).toMatch(/^This page shows data from 3 min ago\. Nothing has been read since\. Last known: /);
   expect(show('/monitoring')).toContain('none down');
   expect(show('/monitoring').replace(/.*Targets/, '')).not.toMatch(/not answer| up /);
   expect(app.facts().reachability({ source: 'b' })).toEqual([]);

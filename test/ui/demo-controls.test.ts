@@ -33,7 +33,7 @@ test('the banner says of each scenario without a check that only Prometheus judg
   for (const [name, [alert]] of Object.entries(expectations)) {
     latestRun.scenario.name = name;
     const isJudged = faults.some((fault) => fault.name === alert && hasFindings(fault));
-    expect((await server.inject('/')).body.includes('Only Prometheus judges this fault'), name).toBe(!isJudged);
+    expect((await server.inject('/')).body.includes('Only Prometheus detects this fault'), name).toBe(!isJudged);
   }
   await server.close();
 });

@@ -84,7 +84,7 @@ test('a link still works when its time has left the range', () => {
   expect(html).toContain('<a href="./servers">1 h</a>');
   const later = cluster.restart(3 * 1440).run(1);
   expect(later.busiest(`/servers/a?${PEAK}`)[0]).toBe('job p: 110 B/s');
-  expect(later.page(`/servers/a?${PEAK}`)).toContain('Only hourly values are left after a day');
+  expect(later.page(`/servers/a?${PEAK}`)).toContain('After a day, only hourly values are kept');
 });
 
 test('a restart leaves hourly means, and no values for the time without rackwatch', () => {
@@ -92,7 +92,7 @@ test('a restart leaves hourly means, and no values for the time without rackwatc
   expect(textOf(cluster.page(`/servers/a?${PEAK}`))).toMatch(
     /01:00 UTC to 02:00 UTC.*job p 110 B\/s.*Only hourly means/,
   );
-  expect(cluster.page(`/servers?at=${at('02:30')}&by=disk`)).toContain('No values of instances are recorded');
+  expect(cluster.page(`/servers?at=${at('02:30')}&by=disk`)).toContain('No instance usage was recorded');
   expect(cluster.writes('/servers?range=week').slice(-5)).toEqual(['', '60', '160', '', '60']);
   expect(cluster.writes('/servers/a?range=day').slice(-8)).toEqual(['130', '', '', '', '', '', '', '30']);
 });
@@ -162,7 +162,7 @@ test.each([
 ])('the time "%s" %s', (text, sentence) => {
   const cluster = new Cluster().run(2);
   for (const path of ['/', '/servers', '/servers/a', '/network'])
-    expect(cluster.page(`${path}?at=${text}&by=constructor`)).toContain(`The time in the address ${sentence}`);
+    expect(cluster.page(`${path}?at=${text}&by=constructor`)).toContain(`The time in the URL ${sentence}`);
 });
 
 test('without an archive, tables and times reach back one day', () => {
@@ -212,7 +212,7 @@ test('tables and graphs show a note while a large range is being read', () => {
   const cluster = new Cluster().run(3);
   for (const path of ['/instances', '/servers/a']) {
     const text = textOf(cluster.page(`${path}?range=year`));
-    expect(text).toContain('still being read');
+    expect(text).toContain('Still loading the data');
     expect(text).not.toMatch(/\d B/);
   }
 });

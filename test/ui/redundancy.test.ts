@@ -17,7 +17,7 @@ test.each([
   [
     'a healthy cluster',
     impactOf(2, 3),
-    'Each of 2 components tolerates a failure.',
+    'Each of the 2 components can tolerate a failure.',
     [
       ['Power supplies abydos', '1', '2 of 2', '1'],
       ['Ceph monitors', '1', '3 of 3', '2'],
@@ -26,7 +26,7 @@ test.each([
   [
     'one that has lost its quorum and a power supply',
     impactOf(1, 1),
-    'Of 2 components, 2 tolerate no further failure.',
+    '2 of 2 components cannot tolerate another failure.',
     [
       ['Ceph monitors', 'outage', '1 of 3', '2'],
       ['Power supplies abydos', 'none', '1 of 2', '1'],

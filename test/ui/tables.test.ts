@@ -69,7 +69,7 @@ test('a column without any value, or with the only server, is left out', () => {
 
 test('the rack draws some of many instances, and among them the faulty and the selected one', () => {
   const text = textOf(renderAt('/rack?part=instance.p.web119', many));
-  expect(text).toMatch(/Instance p\/web119 .* instances 122 web119 zombie .* 98 more/);
+  expect(text).toMatch(/Instance p\/web119 .* instances: 122 web119 zombie .* 98 more/);
 });
 
 test('an accepted dead backend does not look healthy', () => {
@@ -135,7 +135,7 @@ test.each(['"><img src=x onerror=alert(1)>', 'javascript:alert(1)//', '../?a#b%'
       );
       expect(html, route).not.toContain('<img');
       for (const link of linksOf(html)) expect(link, route).toMatch(/^(\.\/|(\.\.\/)+)([a-z][^\s<>"]*|\?.*)?$/);
-      if (!name.includes('\ud83d')) expect(textOf(html), route).not.toContain(`There is no ${name}`);
+      if (!name.includes('\ud83d')) expect(textOf(html), route).not.toContain(`${name} was not found`);
     }
   },
 );
@@ -155,7 +155,7 @@ test('a CephFS pool links to the Ceph pools of its file system', () => {
 });
 
 test.each([
-  [{}, 'CPU of instances'],
+  [{}, 'Instance CPU'],
   [host(), 'CPU'],
 ])('the CPU time of a server with %j is called %s', (more, title) => {
   const { facts } = inputOf({ lxd: [{ target: 'a', facts: more }] });

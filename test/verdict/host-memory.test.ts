@@ -140,7 +140,7 @@ test('a full memory names the largest instances that run on the server', () => {
 test('the page of a server says whether the cache counts', () => {
   const textWith = (observed: ObservedCluster) =>
     textOf(renderAt('/servers/a', observed, { targets: viewsWithTexts(observed) }));
-  expect(textWith(cluster(withCache))).toContain('without 15.0 GiB of ZFS cache');
+  expect(textWith(cluster(withCache))).toContain('excluding 15.0 GiB of ZFS cache');
   expect(textWith(cluster({}))).toContain('including the ZFS cache');
 });
 

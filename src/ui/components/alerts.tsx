@@ -19,7 +19,7 @@ function Runbook({ annotations, labels }: ActiveAlert) {
   const [name = '', url = ''] = [labels['alertname'], annotations['runbook_url']];
   if (/^https?:\/\//.test(url))
     return (
-      <a class="button" href={url} rel="noreferrer" aria-label={`Runbook of ${name}`}>
+      <a class="button" href={url} rel="noreferrer" aria-label={`${name} runbook`}>
         Runbook
       </a>
     );

@@ -105,6 +105,14 @@ export const More = ({ children, to }: Children & { readonly to: string }) => <L
 
 export const Empty = ({ children }: Children) => <p class="card empty">{children}</p>;
 
+/** The empty state of a list that LXD or Incus provides. */
+export const NoneFound = ({ what }: { readonly what: string }) => (
+  <Empty>
+    No {what} found. If you expected some, check your LXD or Incus source on the <Link to="monitoring">Monitoring</Link>{' '}
+    page.
+  </Empty>
+);
+
 /** Joins the items that are present. */
 export const joined = (items: readonly ComponentChildren[], separator: string): ComponentChildren =>
   items.filter(Boolean).flatMap((item, index) => (index === 0 ? [item] : [separator, item]));

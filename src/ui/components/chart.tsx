@@ -76,7 +76,7 @@ function chartCard(page: Page, { by, isSum, limit, lines, note, server, title }:
       {plot(page, { title, unit, top, lines: known, chosen })}
       {by && (
         <p class="hint">
-          Who was busy? <span class="with-script">Select a time, or </span>
+          See the busiest instances at <span class="with-script">a time you select, or at </span>
           <Link class="sets-time" to={momentUrl(page, by, fromMs + peakOf(known, highest) * stepMs)}>
             the peak
           </Link>
@@ -116,9 +116,12 @@ function legendOf(line: KnownLine, unit: Unit, chosen: number | undefined) {
   return (
     <span class={label ? `key ${color}` : undefined}>
       {label}{' '}
-      <b data-values={listed} title={isPartial ? 'Some values of this total are unknown' : undefined}>
+      <b
+        data-values={listed}
+        title={isPartial ? 'This total is incomplete, because some values are unknown' : undefined}
+      >
         {isPartial && (unit === 'ratio' ? '≈ ' : '≥ ')}
-        {chosen === undefined ? showValue(unit, current, 'not known at present') : showValue(unit, values[chosen])}
+        {chosen === undefined ? showValue(unit, current, 'currently unknown') : showValue(unit, values[chosen])}
       </b>
     </span>
   );

@@ -57,7 +57,7 @@ export function DemoBanner({ demo }: { readonly demo: DemoControls }) {
             <b>{latestRun.scenario.name}:</b> {step ? step.text : 'starting'}
             {step && [' (', <Time atMs={step.at} />, ')']}
             {demo.judgedByPrometheus?.has(latestRun.scenario.name) &&
-              '. Only Prometheus judges this fault, so the state below does not change.'}
+              '. Only Prometheus detects this fault, so the state below does not change.'}
           </span>
         )}
       </p>

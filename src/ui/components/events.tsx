@@ -81,7 +81,7 @@ export const EventRows = ({ events }: { readonly events: readonly SystemEvent[] 
         <div class="text">
           <ThingLink event={event} />{' '}
           <span class="soft">
-            {joined([<Time atMs={event.atMs} />, `${event.level} of ${event.source}`, repetitions(event)], ' · ')}
+            {joined([<Time atMs={event.atMs} />, `${event.level} from ${event.source}`, repetitions(event)], ' · ')}
           </span>
           <p>{event.text}</p>
         </div>
@@ -102,7 +102,7 @@ export function UnexplainedErrors() {
   if (errors.length === 0) return null;
   return (
     <details class="card more" id="errors">
-      <summary>{plural(errors.length, 'error')} in the last 24 hours that no fault explains</summary>
+      <summary>{plural(errors.length, 'error')} in the last 24 hours, not linked to any fault</summary>
       <EventRows events={errors} />
     </details>
   );

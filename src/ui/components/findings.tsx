@@ -15,7 +15,7 @@ interface OfFinding {
 }
 
 export const RunbookLink = ({ check }: { readonly check: string }) => (
-  <Link class="button" to={urlOf('runbooks', check)} aria-label={`Runbook of ${check}`}>
+  <Link class="button" to={urlOf('runbooks', check)} aria-label={`${check} runbook`}>
     Runbook
   </Link>
 );
@@ -128,7 +128,7 @@ export function FindingRows({ findings: all }: { readonly findings: readonly Dat
           {list(MAX_ROWS, MAX_COLLAPSED_ROWS)}
           {omitted > 0 && (
             <p class="empty">
-              <Link to="api/verdict">The JSON</Link> has {omitted} more.
+              See <Link to="api/verdict">the JSON API</Link> for {omitted} more.
             </p>
           )}
         </details>
@@ -175,7 +175,7 @@ export function Effects({ findings }: { readonly findings: readonly DatedFinding
           {group.length > 1 && <p class="soft">{joined([...names, rest], ', ')}</p>}
           <EvidenceAge of={group} />
         </div>
-        <Link class="soft" to={urlOf('runbooks', first.check)} aria-label={`Runbook of ${first.check}`}>
+        <Link class="soft" to={urlOf('runbooks', first.check)} aria-label={`${first.check} runbook`}>
           Runbook
         </Link>
       </li>

@@ -15,7 +15,7 @@ export function ForecastChart({ of: outlook }: { readonly of: Outlook }) {
   const { fromMs, stepMs, steps } = gridUntil(ranges.month, atMs);
   const width = Math.max(steps, Math.round((forecast.fullAtMs - fromMs) / stepMs));
   const { area, line } = shapesOf(trace, sizeBytes);
-  const label = `${kind === 'filesystem' ? describeSpace(outlook) : name} is full about ${formatDate(forecast.fullAtMs)}`;
+  const label = `${kind === 'filesystem' ? describeSpace(outlook) : name} will be full around ${formatDate(forecast.fullAtMs)}`;
   return (
     <svg class="chart forecast" role="img" aria-label={label}>
       {valueAxis('ratio', 1)}

@@ -45,7 +45,7 @@ export function Ranges({ dashboard }: { readonly dashboard?: Dashboard }) {
             {rangeLabels[name]}
           </Link>
         ) : (
-          <span title="Without expectations.state_file, graphs are only kept for a day, and not across a restart">
+          <span title="Set expectations.state_file to keep graphs for more than a day, and across restarts">
             {rangeLabels[name]}
           </span>
         ),

@@ -77,7 +77,7 @@ export function IncidentCard({ incident }: OfIncident) {
       <Summary incident={incident} />
       {causes.length > 1 && (
         <details class="more">
-          <summary>Each of the {causes.length} faults</summary>
+          <summary>Details of the {causes.length} faults</summary>
           <FindingRows findings={causes} />
         </details>
       )}

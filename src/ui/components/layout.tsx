@@ -130,7 +130,7 @@ export function Live({ content, page }: LayoutProps) {
     <>
       {page?.isOutdated && (
         <p class="warning">
-          This is the state of <Age atMs={page.atMs} /> ago. Nothing has been read since.
+          This page shows data from <Age atMs={page.atMs} /> ago. Nothing has been read since.
         </p>
       )}
       {content.body}

@@ -77,14 +77,12 @@ function summarize(path: Path) {
     `the ${kinds[kind][0]}: ${fault?.text ?? `${name}, ${status}`}`;
   if (cut) return <State look="broken">Cut at {describe(cut)}</State>;
   if (path.steps.some(({ state }) => state === 'idle')) return <State look="off">Not in use</State>;
-  if (weak) return <State look="degraded">Weak at {describe(weak)}</State>;
+  if (weak) return <State look="degraded">Degraded at {describe(weak)}</State>;
   if (unknown) return <State look="unknown">Not verified at the {kinds[unknown.kind][0]}</State>;
   const { kind = 'server' } = path.steps.at(-1) ?? {};
   const isComplete = kind === 'providers' || kind === 'osds' || kind === 'pool';
   return (
-    <State look="ok">
-      No link is cut{!isComplete && ` as far as the ${kinds[kind][0]}, the last one that is monitored`}
-    </State>
+    <State look="ok">Path is intact{!isComplete && ` up to the ${kinds[kind][0]}, the last monitored step`}</State>
   );
 }
 

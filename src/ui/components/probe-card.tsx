@@ -24,10 +24,10 @@ import { RunbookLink } from './findings.tsx';
 import { Steps } from './path.tsx';
 
 const phaseTitles: Readonly<Record<Phase, string>> = {
-  resolve: 'name',
+  resolve: 'DNS lookup',
   connect: 'connection',
   tls: 'TLS',
-  processing: 'answer',
+  processing: 'response',
   transfer: 'body',
 };
 
@@ -59,7 +59,7 @@ function listSteps(page: Page, probe: PlacedProbe, causes: readonly DatedFinding
   const [instance] = instances.toSorted((a, b) => rankOfInstance(a) - rankOfInstance(b));
   const fault = causes.find(({ subject }) => ['listener', 'balanced'].includes(subject.kind));
   const first = withFaults(
-    { kind: 'address', name: address, state: 'up', status: publication?.kind ?? 'of the instance' },
+    { kind: 'address', name: address, state: 'up', status: publication?.kind ?? 'instance address' },
     fault,
   );
   const toAddress = [...stepsToAddress(facts, probe, states.pathFaults), first];
@@ -131,7 +131,7 @@ export function ProbeCard({ row: { probe, status } }: { readonly row: ProbeRow }
             {steps.length > 0
               ? 'Path from the client'
               : probe.address
-                ? `${probe.address} leads to no known instance`
+                ? `${probe.address} does not lead to a known instance`
                 : 'No address'}
           </b>
           <div class="aside">{showPhases(probe, status.look)}</div>

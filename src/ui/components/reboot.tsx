@@ -34,7 +34,7 @@ export function Reboot({ member }: { readonly member: string }) {
   const { facts, onlyServer, reboots } = page;
   if (!membersByName(facts).has(member)) return null;
   const preflight = reboots?.get(member);
-  if (!preflight) return <Card title="Reboot" id="reboot" aside="The answer is being computed." />;
+  if (!preflight) return <Card title="Reboot" id="reboot" aside="Checking whether this server can be rebooted…" />;
   const { answer, conditions, moves, notes, reasons } = preflight;
   const aside = <State look={rebootLooks[answer]}>{answer}</State>;
   return (
@@ -53,15 +53,15 @@ export function Reboot({ member }: { readonly member: string }) {
       {conditions.length > 0 && !onlyServer && (
         <details class="more" id="conditions">
           <summary>
-            {plural(conditions.length, 'condition')} verified for the time without it:{' '}
+            {plural(conditions.length, 'condition')} verified for the reboot:{' '}
             {enumerate([...new Set(conditions.map(({ kind }) => kindNames[kind]))], 9)}
           </summary>
           <ul class="rows compact spread">{conditions.map(({ text }) => markedLine('ok', text))}</ul>
         </details>
       )}
       <p class="foot">
-        This answer can be two minutes old. Before a reboot, run <code>rackwatch preflight {member}</code>, which reads
-        everything again.
+        This result can be up to two minutes old. Before you reboot, run <code>rackwatch preflight {member}</code> for a
+        fresh check.
       </p>
     </Card>
   );

@@ -59,7 +59,7 @@ const tiles: readonly Tile[] = [
     describe(page, ratio) {
       const cores = sumOf(hostsWith(page, 'serverCpu').map(({ cpus }) => cpus));
       const unmeasured = countUnmeasured(page);
-      if (unmeasured > 0) return `without ${plural(unmeasured, 'VM')}`;
+      if (unmeasured > 0) return `excluding ${plural(unmeasured, 'VM')}`;
       return `${formatValue('cores', ratio * cores)} of ${plural(cores, 'core')}`;
     },
   },
@@ -132,7 +132,7 @@ function tilesOfServer({ facts, onlyServer: id, usage }: Page): readonly Tile[] 
     measure: 'serverLoad',
     id,
     url: 'servers',
-    describe: () => 'average of one minute',
+    describe: () => '1-minute average',
   };
   const disks = systemDisksOf(facts, id)
     .toSorted((a, b) => a.availableBytes / a.sizeBytes - b.availableBytes / b.sizeBytes)
@@ -161,11 +161,10 @@ export function Tiles() {
       <Link to={keepRange(page, tile.url)} class="card tile">
         <span class="soft">{typeof tile.title === 'string' ? tile.title : tile.title(page)}</span>
         <strong>
-          {number ?? <Unknown reason="not known at present" />}{' '}
-          <small>{symbol && `${symbol} ${tile.suffix ?? ''}`}</small>
+          {number ?? <Unknown reason="currently unknown" />} <small>{symbol && `${symbol} ${tile.suffix ?? ''}`}</small>
         </strong>
         <span class="soft">
-          {current === undefined ? 'not known at present' : describeTile(page, tile, current, isPartial)}
+          {current === undefined ? 'currently unknown' : describeTile(page, tile, current, isPartial)}
         </span>
         {sparkline(traces, tile.limit?.(page))}
       </Link>

@@ -22,7 +22,7 @@ import { More } from './basics.tsx';
 import { stateColumn } from './columns.tsx';
 import { type Column, Table } from './table.tsx';
 
-export const NO_UPTIME = 'Uptime is not kept without expectations.state_file.';
+export const NO_UPTIME = 'Set expectations.state_file to record uptime.';
 
 const words = { up: 'up', down: 'down', planned: 'maintenance', stopped: 'stopped' } as const;
 
@@ -95,7 +95,7 @@ export function uptimeColumns<Row>(
     percent: {
       title: 'Uptime',
       kind: 'number',
-      help: `In ${UPTIME_DAYS} days, without maintenance and time without data`,
+      help: `Over the last ${UPTIME_DAYS} days, excluding maintenance and periods with no data`,
       value,
       cell: (row) => uptime && uptimeFigure(uptime.of(of(row)), uptime.noDataMs(of(row), atMs)),
     },
@@ -119,7 +119,7 @@ const lossDuration: Column<LossRow> = {
     return toMs === undefined ? (
       <b>{text} so far</b>
     ) : (
-      <span title="It was not back when this incident ended or was accepted">at least {text}</span>
+      <span title="It had not recovered when this incident ended or was accepted">at least {text}</span>
     );
   },
 };
@@ -153,7 +153,7 @@ export function Uptime({ of: subject }: { readonly of: Subject }) {
       rows={rows}
       columns={[start, lossDuration, stateColumn<LossRow>(({ loss }) => lossStatus[loss.condition]), cause]}
       pageSize={5}
-      note={times ? `In ${UPTIME_DAYS} days: ${describeTimes(times, 0).join(', ') || 'no data'}.` : NO_UPTIME}
+      note={times ? `Last ${UPTIME_DAYS} days: ${describeTimes(times, 0).join(', ') || 'no data'}.` : NO_UPTIME}
     >
       {uptime && (
         <div class="calendar">

@@ -8,7 +8,7 @@ import { copiesWithout } from '../../model/services/pools.ts';
 import { formatCount, formatDuration, formatValue } from '../../usage/format.ts';
 import { worstLook } from '../../verdict/states/looks.ts';
 import { Accept } from '../components/accept.tsx';
-import { Card, Empty, Link, Mark, markedLine, Since, State } from '../components/basics.tsx';
+import { Card, Link, Mark, markedLine, NoneFound, Since, State } from '../components/basics.tsx';
 import { RunbookLink } from '../components/findings.tsx';
 import { Filter, Heading } from '../components/heading.tsx';
 import { sparkline } from '../components/sparkline.tsx';
@@ -41,10 +41,10 @@ function mayStop({ result }: Page, { daemons }: DriveRow): Fact {
   const copies = copiesWithout(pools, running);
   const answer = copies ? (
     <State look="ok">
-      yes, all data keeps {copies} {copies === 1 ? 'copy' : 'copies'}
+      yes, all data will still have {copies} {copies === 1 ? 'copy' : 'copies'}
     </State>
   ) : (
-    <State look="unknown">ask ceph osd ok-to-stop</State>
+    <State look="unknown">check with ceph osd ok-to-stop</State>
   );
   return [`Stop ${running.join(', ')} now?`, running.length > 0 && answer];
 }
@@ -60,7 +60,7 @@ function faultCard(page: Page, row: DriveRow) {
     ['Size', sizeBytes && formatValue('bytes', sizeBytes)],
     ['Device', device && status.word !== 'gone' && `/dev/${device}`],
     [
-      'Errors in total',
+      'Total errors',
       errors && [
         trend.length > 1 && sparkline([{ values: Float32Array.from(trend), breaks: [] }]),
         formatCount(errors),
@@ -156,7 +156,7 @@ export const disks: View = (page) => {
         .slice(0, MAX_CARDS)
         .map((row) => faultCard(page, row))}
       {bays.length > 0 && bays.length <= MAX_CARDS && <div class="chassis-list">{bays.map(bayCard)}</div>}
-      {rows.length === 0 && <Empty>No source reports a disk.</Empty>}
+      {rows.length === 0 && <NoneFound what="disks" />}
       <DriveTable rows={rows} />
       {unverified.length > 0 && (
         <Card title="Not verified">

@@ -29,7 +29,7 @@ function findingsOfAlert({ findings, query, result }: Page, name: string): reado
 const absent = ({ verdict }: Page, name: string) => (
   <>
     <Heading
-      title="rackwatch does not see this fault now"
+      title="rackwatch does not currently see this fault"
       facts={[<Link to="history">History</Link>, <Link to={urlOf('runbooks', name)}>Runbook</Link>]}
     />
     {verdict.groups.length + verdict.acceptedOutages.length > 0 && <h2>Other faults</h2>}

@@ -72,21 +72,21 @@ export const history: View = (page) => {
     <>
       <Heading
         title="History"
-        facts={[!records.archive && 'Set expectations.state_file to keep it across restarts, and for 13 months.']}
+        facts={[!records.archive && 'Set expectations.state_file to keep 13 months of history, even across restarts.']}
       >
         <Filter hint="Name or fault" />
       </Heading>
       {bars(page)}
       {entries.length === 0 && (
         <Empty>
-          {words.length > 0 ? 'No incident matches the filter.' : 'No incident and no maintenance has been seen.'}
+          {words.length > 0 ? 'No incidents match the filter.' : 'No incidents or maintenance recorded yet.'}
         </Empty>
       )}
       <Table
         title="Incidents and maintenance"
         rows={entries}
         columns={Object.values(entryColumns(page, isSought))}
-        note={entries.length >= MAX_LISTED ? 'The filter also finds older ones.' : undefined}
+        note={entries.length >= MAX_LISTED ? 'Use the filter to find older entries.' : undefined}
       />
       <Events of={() => true} pageSize={25} />
       <Table

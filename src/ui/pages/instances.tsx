@@ -15,7 +15,7 @@ import { scopeOfInstance, scopeOfServer } from '../../verdict/planned-work/work.
 import { countInstances } from '../../verdict/states/counts.ts';
 import { DormantAcceptances } from '../components/acceptances.tsx';
 import { Alerts } from '../components/alerts.tsx';
-import { Empty, Link } from '../components/basics.tsx';
+import { Empty, Link, NoneFound } from '../components/basics.tsx';
 import { Chart, Charts, diskLines, trafficLines } from '../components/chart.tsx';
 import { Events } from '../components/events.tsx';
 import { Faults } from '../components/findings.tsx';
@@ -90,9 +90,8 @@ export const instances: View = (page) => {
           (part === 'instances' && subject.kind !== 'instance' && cause?.check !== 'ClusterSilent')
         }
       />
-      {rows.length === 0 && (
-        <Empty>{all.length === 0 ? 'No source reports an instance.' : 'Nothing matches the filter.'}</Empty>
-      )}
+      {rows.length === 0 &&
+        (all.length === 0 ? <NoneFound what="instances" /> : <Empty>Nothing matches the filter.</Empty>)}
       <Table
         title="Instances"
         hidesTitle
@@ -183,7 +182,10 @@ export const instance: View = (page) => {
       <Faults of={(finding) => isOwn(finding) || isOfProgram(finding) || finding.silence !== undefined} />
       <Alerts labels={{ project, name }} />
       {lacksAgent(facts, instanceName(found)) && (
-        <Empty>No agent answers in this virtual machine. An agent would add its CPU, memory and file systems.</Empty>
+        <Empty>
+          No agent is responding in this virtual machine. Install and start the LXD or Incus agent to see its CPU,
+          memory and file systems.
+        </Empty>
       )}
       <Exceptions of={found} />
       <Events of={instanceThing(found)} />

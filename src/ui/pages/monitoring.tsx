@@ -24,10 +24,10 @@ export function listGaps({ verdict }: Page): readonly Gap[] {
       subject: `${capitalized(title)}, which is used by ${evidence}`,
       remedy:
         coverage === 'declared'
-          ? 'It is listed in not_monitored.'
+          ? 'You have listed it in not_monitored.'
           : source
             ? `Fix: configure \`sources.${source}\``
-            : 'rackwatch cannot read it.',
+            : 'rackwatch cannot monitor it.',
     })),
     ...verdict.notVerified.map(({ alerts, reason, remedy, subject }) => ({
       subject: capitalized(subject),
@@ -51,13 +51,13 @@ export const monitoring: View = (page) => {
     <>
       <Heading
         title="Monitoring"
-        facts={[!hasOwnClock && 'Only scrapes update these pages, because read_interval is false.']}
+        facts={[!hasOwnClock && 'The web UI only updates when rackwatch is scraped, because read_interval is false.']}
       />
       <Faults of={({ part }) => part === 'watching'} />
       <div class="columns">
         <Card title="What was verified" id="verified">
           {verified.length === 0 ? (
-            <p class="empty">Nothing could be verified.</p>
+            <p class="empty">Nothing could be verified. Check the targets below for errors.</p>
           ) : (
             list(
               'ok',
@@ -67,7 +67,7 @@ export const monitoring: View = (page) => {
         </Card>
         <Card title="What is not monitored" id="gaps">
           {gaps.length === 0 ? (
-            <p class="empty">No input is known to be missing.</p>
+            <p class="empty">No known gaps in monitoring.</p>
           ) : (
             list(
               'unknown',

@@ -4,7 +4,7 @@ import { isUnknownList } from '../../model/known-list.ts';
 import { thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { WHOLE } from '../../usage/measures.ts';
-import { Empty, Link } from '../components/basics.tsx';
+import { Link, NoneFound } from '../components/basics.tsx';
 import { Chart, Charts, trafficLines } from '../components/chart.tsx';
 import { Events } from '../components/events.tsx';
 import { Faults } from '../components/findings.tsx';
@@ -53,9 +53,7 @@ export const networks: View = (page) => {
         <Ranges dashboard={{ kind: 'link' }} />
       </Heading>
       <Faults of={({ part }) => part === 'network' || part === 'routing'} />
-      {[rows, routers, switches, links, ovn].every(({ length }) => length === 0) && (
-        <Empty>No source reports a network.</Empty>
-      )}
+      {[rows, routers, switches, links, ovn].every(({ length }) => length === 0) && <NoneFound what="networks" />}
       <Charts>
         <Chart title="WAN traffic" lines={trafficLines('wan', WHOLE)} by="network" />
       </Charts>
@@ -66,7 +64,7 @@ export const networks: View = (page) => {
       </div>
       <Table
         id="links"
-        title={page.onlyServer ? 'Links' : 'Links of the servers'}
+        title={page.onlyServer ? 'Links' : 'Server links'}
         rows={links}
         columns={linkColumns(page)}
         textOf={({ id, link }) => [id, link.role, ...(link.addresses ?? [])].join(' ')}
@@ -100,7 +98,7 @@ export const network: View = (page) => {
       <Events of={thing} />
       <Paths title="Path to the internet" paths={page.states.pathsOf(thing)} />
       <Charts>
-        <Chart title="Traffic of its instances" lines={trafficLines('network', id)} />
+        <Chart title="Instance traffic" lines={trafficLines('network', id)} />
       </Charts>
       <InstancesOf that={(instance) => networksOf(page.facts, instance).includes(id)} />
     </>

@@ -39,7 +39,7 @@ const MAX_ROWS = 5;
 function describeReserve({ reboots, result }: Page) {
   const exhausted = result.input.rows.filter((row) => row.current < row.expected && toleratedFailures(row) === 0);
   if (exhausted.length > 0)
-    return <Link to="monitoring#next-failure">No spare is left for {plural(exhausted.length, 'component')}</Link>;
+    return <Link to="monitoring#next-failure">No redundancy left for {plural(exhausted.length, 'component')}</Link>;
   const answers = [...(reboots?.values() ?? [])];
   return answers.length > 1 && answers.every(({ answer }) => answer === 'yes') && 'Any one server can be rebooted';
 }

@@ -51,10 +51,10 @@ function summarize(page: Page, rows: readonly ProbeRow[]) {
       queries.length > 0 && `${plural(queries.length, 'DNS server')} with a fault`,
       // A probe from inside does not cross the providers, for example.
       cutOff.length > 0 && lost.length === 0 && (
-        <Link to="instances">{describeLostInstances(cutOff)}, which no probe shows</Link>
+        <Link to="instances">{describeLostInstances(cutOff)}, but no probe detects this</Link>
       ),
       unreached.length > 0 && `${unreached.length} not reachable from here`,
-      settings && `at most every ${formatDuration(settings.min_age)}, from the host of rackwatch`,
+      settings && `probed from the rackwatch host, at most every ${formatDuration(settings.min_age)}`,
     ],
   };
 }
@@ -109,7 +109,7 @@ export const probes: View = (page) => {
       />
       {!page.app.config.sources['probes'] && (
         <Empty>
-          No probe tests the services as a client would. To start some, add this to <code>sources</code>:{' '}
+          No probes are configured. To test your services the way a client would, add this under <code>sources</code>:{' '}
           <code>{EXAMPLE}</code>
         </Empty>
       )}
@@ -123,14 +123,14 @@ export const probes: View = (page) => {
       {!selected && earlierFailures(page)}
       <Table
         id="unprobed"
-        title="Published without a probe"
+        title="Published addresses without a probe"
         rows={listUnprobed(page.result.input)}
         columns={unprobedColumns(page)}
         textOf={(row) => `${row.name} ${describePublication(row)}`}
         pageSize={15}
         aside={
           <span>
-            Add the line, or the URL of the site, to <code>sources.probes.targets</code>
+            To probe one, add its line or the site's URL to <code>sources.probes.targets</code>
           </span>
         }
       />

@@ -42,7 +42,7 @@ function panel(page: Page, rack: Rack, id: string) {
   );
   const aside = [
     kindsWithPage.includes(kind) && (
-      <Link to={urlOfThing(page.facts, { subject: thing, part: 'network' })}>Its page →</Link>
+      <Link to={urlOfThing(page.facts, { subject: thing, part: 'network' })}>Details →</Link>
     ),
     grafana && (
       <a href={grafana} rel="noreferrer">

@@ -79,7 +79,7 @@ const listStorage = (page: Page): readonly Match[] => [
   })),
   ...osdRows(page).map(({ id, status }) => ({ kind: 'OSD', name: `osd.${id}`, url: urlOf('osds', id), status })),
   ...driveRows(page).map((row) => ({
-    kind: `disk of ${row.member}`,
+    kind: `disk in ${row.member}`,
     name: row.name,
     url: driveUrl(row),
     aliases: [row.id, row.model ?? ''],
@@ -98,7 +98,7 @@ const listNetworks = (page: Page): readonly Match[] => [
   ...routerRows(page).flatMap((row) => {
     const url = urlOf('routers', row.id);
     const sessions = sessionRows(row).map(({ peer }) => ({
-      kind: `BGP session of ${row.id}`,
+      kind: `BGP session on ${row.id}`,
       name: peer.description ?? peer.name,
       url,
       aliases: [peer.name],
@@ -118,7 +118,7 @@ const listNetworks = (page: Page): readonly Match[] => [
   ...switchRows(page).flatMap((row) => {
     const url = urlOf('switches', row.id);
     const ports = portRows(page, row).map(({ port, thing }) => ({
-      kind: `port of ${row.id}`,
+      kind: `port on ${row.id}`,
       name: port.ifName,
       url,
       aliases: [port.ifAlias],
@@ -127,7 +127,7 @@ const listNetworks = (page: Page): readonly Match[] => [
     return [{ kind: 'switch', name: row.id, url, status: row.status }, ...ports];
   }),
   ...linkRows(page).map(({ link, status }) => ({
-    kind: `link of ${link.member}`,
+    kind: `link on ${link.member}`,
     name: link.device,
     url: `${urlOf('servers', link.member)}#links`,
     status,
@@ -156,7 +156,7 @@ const listRest = (page: Page): readonly Match[] => [
   })),
   ...[...hardwareItems(page.facts)].flatMap(([member, items]) =>
     items.map(({ kind, label, status, thing }) => ({
-      kind: `${kind} of ${member}`,
+      kind: `${kind} in ${member}`,
       name: label,
       url: urlOf('servers', member),
       status: { look: page.states.of(thing), word: status },
@@ -195,7 +195,7 @@ export const search: View = (page) => {
           <Empty>
             {words.length === 0
               ? 'Enter a name, an IP or MAC address, or a serial number.'
-              : 'Nothing has this name or address.'}
+              : 'Nothing matches this name or address.'}
           </Empty>
         ) : (
           <ul class="card results">

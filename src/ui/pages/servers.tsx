@@ -11,7 +11,7 @@ import { listSamples } from '../../usage/samples.ts';
 import { scopeOfServer } from '../../verdict/planned-work/work.ts';
 import { DormantAcceptances } from '../components/acceptances.tsx';
 import { Alerts } from '../components/alerts.tsx';
-import { Empty, Link } from '../components/basics.tsx';
+import { Link, NoneFound } from '../components/basics.tsx';
 import { Chart, Charts, diskLines, trafficLines } from '../components/chart.tsx';
 import { Events } from '../components/events.tsx';
 import { Faults } from '../components/findings.tsx';
@@ -40,11 +40,14 @@ import { osdColumns, osdRows } from '../tables/storage.tsx';
 import { sectionOf } from '../tabs.ts';
 
 function sumCharts(server?: string) {
-  const whose = server === undefined ? 'instances' : 'its present instances';
+  const [disk, traffic] =
+    server === undefined
+      ? ['Instance disk I/O', 'Instance traffic']
+      : ['Disk I/O of current instances', 'Traffic of current instances'];
   return (
     <>
-      <Chart title={`Disk I/O of ${whose}`} lines={diskLines(WHOLE)} isSum by="disk" server={server} />
-      <Chart title={`Network of ${whose}`} lines={trafficLines('instance', WHOLE)} isSum by="network" server={server} />
+      <Chart title={disk} lines={diskLines(WHOLE)} isSum by="disk" server={server} />
+      <Chart title={traffic} lines={trafficLines('instance', WHOLE)} isSum by="network" server={server} />
     </>
   );
 }
@@ -62,7 +65,7 @@ export const servers: View = (page) => {
         <Ranges dashboard={{ kind: 'finding' }} />
       </Heading>
       <Faults of={({ part }) => part === 'members' || part === 'hardware'} />
-      {rows.length === 0 && <Empty>No source reports a server.</Empty>}
+      {rows.length === 0 && <NoneFound what="servers" />}
       <Table
         title="Servers"
         hidesTitle
@@ -119,7 +122,7 @@ function describeMemory({ facts }: Page, { member, memoryTotalBytes }: HostSize)
   const { isUpperBound, zfsCacheBytes } = hostMemories(facts).get(member) ?? {};
   const total = `of ${formatValue('bytes', memoryTotalBytes)}`;
   if (isUpperBound) return `${total}, including the ZFS cache`;
-  return zfsCacheBytes ? `${total}, without ${formatValue('bytes', zfsCacheBytes)} of ZFS cache` : total;
+  return zfsCacheBytes ? `${total}, excluding ${formatValue('bytes', zfsCacheBytes)} of ZFS cache` : total;
 }
 
 const MAX_FILESYSTEM_CHARTS = 3;

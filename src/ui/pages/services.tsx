@@ -30,8 +30,8 @@ export const services: View = (page) => {
       <Faults of={(finding) => sectionOf(finding) === 'services'} />
       {programs.length + dns.length === 0 && (
         <Empty>
-          The sources dns, haproxy, nginx, nsd and unbound would appear here. <Link to="probes">Probes</Link> test other
-          services.
+          No services found. Configure a dns, haproxy, nginx, nsd or unbound source to see them here. To test other
+          services, use <Link to="probes">probes</Link>.
         </Empty>
       )}
       <Charts>
@@ -39,7 +39,7 @@ export const services: View = (page) => {
       </Charts>
       <Table
         id="backends"
-        title="Backends of the load balancers"
+        title="Load balancer backends"
         rows={backends}
         columns={backendColumns(page)}
         textOf={textOfBackend}

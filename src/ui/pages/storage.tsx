@@ -6,7 +6,7 @@ import { listOutlooks, listPoolSpaces } from '../../report/spaces.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { formatValue } from '../../usage/format.ts';
 import { WHOLE } from '../../usage/measures.ts';
-import { Empty, Link } from '../components/basics.tsx';
+import { Empty, Link, NoneFound } from '../components/basics.tsx';
 import { Chart, Charts } from '../components/chart.tsx';
 import { Events } from '../components/events.tsx';
 import { Faults } from '../components/findings.tsx';
@@ -55,9 +55,14 @@ export const storage: View = (page) => {
         <Ranges dashboard={{ kind: 'monitor' }} />
       </Heading>
       <Faults of={(finding) => sectionOf(finding) === 'storage'} />
-      {pools.length + osds.length === 0 && (
-        <Empty>{isUnread ? 'The list of storage pools is unknown.' : 'No source reports a storage pool.'}</Empty>
-      )}
+      {pools.length + osds.length === 0 &&
+        (isUnread ? (
+          <Empty>
+            The storage pools could not be read. Check the <Link to="monitoring">Monitoring</Link> page for errors.
+          </Empty>
+        ) : (
+          <NoneFound what="storage pools" />
+        ))}
       <Table
         title="Storage pools"
         rows={pools}
@@ -123,7 +128,7 @@ export const pool: View = (page) => {
   const inCeph = cephPoolRows(page).filter(({ id }) => cephPools.includes(id));
   const description = [
     status.word,
-    `${facts.shared ? 'shared' : 'local'} pool with the driver ${facts.driver}`,
+    `${facts.shared ? 'shared' : 'local'} ${facts.driver} pool`,
     ...inCeph.map(({ id }) => ['Ceph pool ', <Link to={urlOf('ceph-pools', id)}>{id}</Link>]),
     describeForecast(
       page,
@@ -219,7 +224,7 @@ export const osd: View = (page) => {
         <Chart title="Used" lines={[['osdUsed', id]]} limit={facts.sizeBytes} note={ofBytes(facts.sizeBytes)} />
       </Charts>
       <DriveTable rows={driveRows(page, ({ daemons }) => daemons.includes(`osd.${id}`))} />
-      <Table id="ceph-pools" title="Ceph pools that may use it" rows={pools} columns={cephPoolColumns(page)} />
+      <Table id="ceph-pools" title="Ceph pools that may use this OSD" rows={pools} columns={cephPoolColumns(page)} />
     </>
   );
   return { title: `osd.${id}`, section: 'storage', body };

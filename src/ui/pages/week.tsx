@@ -48,7 +48,7 @@ function weekChoice(page: Page, { week }: Report) {
 
 const taskList = ({ facts }: Page, { todo, week }: Report, lines: readonly Line[]) =>
   todo.length > 0 && (
-    <Card title="What to do" id="todo" aside={`${week ? 'as of today, ' : ''}the most urgent first`}>
+    <Card title="What to do" id="todo" aside={`${week ? 'as of today, ' : ''}most urgent first`}>
       <ul class="rows todo">
         {todo.map(({ about, check, detail, look }, index) => (
           <li>

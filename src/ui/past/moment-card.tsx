@@ -17,10 +17,10 @@ const MAX_INCIDENTS = 5;
 
 function explainBadTime(page: Page): string {
   const atMs = chosenTimeOf(page);
-  if (atMs === undefined) return `The time in the address is not valid. Write it like ${formatMinute(page.atMs)}.`;
-  if (atMs > page.nowMs) return 'The time in the address is in the future.';
+  if (atMs === undefined) return `The time in the URL is not valid. Use the format ${formatMinute(page.atMs)}.`;
+  if (atMs > page.nowMs) return 'The time in the URL is in the future.';
   const reach = page.records.archive ? 'one year' : 'one day without expectations.state_file';
-  return `The time in the address is too old. Graphs go back ${reach}.`;
+  return `The time in the URL is too old. Graphs go back ${reach}.`;
 }
 
 /** @param ids the listed instances, whose events count on any server */
@@ -47,7 +47,7 @@ function eventsAround({ atMs, events, records }: Page, { moment, server }: Quest
       <h3>Incidents and events within {formatDuration(MARGIN_MS)}</h3>
       {lines.length > 0 && <ul class="rows">{lines}</ul>}
       {near.length > 0 && <EventRows events={near} />}
-      {lines.length + near.length === 0 && <p class="foot">None is recorded.</p>}
+      {lines.length + near.length === 0 && <p class="foot">None recorded.</p>}
       {atMs - around.fromMs > MAX_EVENT_AGE_MS && (
         <p class="foot">Events are only kept for {formatDuration(MAX_EVENT_AGE_MS)}.</p>
       )}
@@ -64,14 +64,14 @@ function answer(page: Page, question: Question) {
         {tables}
         <p class="foot">
           {ids.length === 0
-            ? 'No values of instances are recorded for this time.'
+            ? 'No instance usage was recorded at this time.'
             : isOnlyHourly
-              ? 'Only hourly means are left from before the last start of rackwatch.'
-              : `Means of ${formatDuration(toMs - fromMs)}.`}
+              ? 'Only hourly means are available from before rackwatch last started.'
+              : `Values are means over ${formatDuration(toMs - fromMs)}.`}
           {ids.length > 0 &&
             page.atMs - fromMs > DAY_MS &&
             !isOnlyHourly &&
-            ' Only hourly values are left after a day.'}
+            ' After a day, only hourly values are kept.'}
         </p>
       </div>
       {eventsAround(page, question, ids)}

@@ -4,6 +4,6 @@ import { type Page, rangeOf } from '../context.ts';
 export const readingNote = (page: Page) =>
   page.records.archive?.values.isReading(rangeOf(page)) ? (
     <p class="empty" data-incomplete>
-      The values of this range are still being read.
+      Still loading the data for this time range.
     </p>
   ) : null;

@@ -45,8 +45,8 @@ function row({ items, title }: ItemRow, restUrl: string, omitted = 0) {
     <>
       {title !== '' && (
         <h3>
-          {title} {items.length + omitted}
-          {faulty.length > 0 && omitted === 0 && `, not ok ${faulty.length}`}
+          {title}: {items.length + omitted}
+          {faulty.length > 0 && omitted === 0 && ` (${faulty.length} not OK)`}
         </h3>
       )}
       <ul class="items">
@@ -109,11 +109,11 @@ export const RackPicture = ({ rack, without }: { readonly rack: Rack; readonly w
 
 const abbreviations = {
   '★': 'leader, active or master',
-  DB: 'voter of the database of LXD or Incus',
+  DB: 'LXD or Incus database voter',
   'MON, MGR, MDS': 'Ceph monitor, manager and metadata server',
-  'NB, SB': 'northbound and southbound database of OVN',
-  gw: 'the gateway of a network is on this server',
-  '2/2': 'working links of a bond, tunnels, or servers of a backend',
+  'NB, SB': 'OVN northbound and southbound databases',
+  gw: 'this server hosts a network gateway',
+  '2/2': 'working bond links, tunnels or backend servers',
   '→': 'evacuated from another server',
 };
 

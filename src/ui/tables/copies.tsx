@@ -31,7 +31,7 @@ export function copyColumns<Row>({ atMs, states }: Page, of: (row: Row) => Insta
     backup: column(
       'Backup',
       'lastBackupMs',
-      'The last backup on the server. Exports and those of other programs are not visible.',
+      'The last backup on the server. rackwatch cannot see exports, or backups made by other programs.',
     ),
   };
 }

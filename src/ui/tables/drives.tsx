@@ -86,7 +86,11 @@ const smartColumn = (
 
 const showWear = (ratio: number, { status }: DriveRow) => (
   <>
-    <Bar ratio={ratio} label="Used share of the rated writes" {...(status.word === 'worn' && { look: status.look })} />
+    <Bar
+      ratio={ratio}
+      label="Share of rated write endurance used"
+      {...(status.word === 'worn' && { look: status.look })}
+    />
     <span class="value">{Math.round(100 * ratio)} %</span>
   </>
 );

@@ -27,8 +27,8 @@ function deviceRows(page: Page, member: string, devices: readonly Device[]): rea
 
 const fanRow = (fan: Reading): SensorRow => ({ ...fan, format: (rpm) => formatValue('rpm', rpm) });
 
-const FANS = 'Fans are only listed while they turn, because an empty header looks the same as a stopped fan.';
-const UNVERIFIED = 'Mainboards report nonsense for unconnected inputs, so these readings raise no fault.';
+const FANS = 'Fans are only listed while they spin, because an unused fan header looks the same as a stopped fan.';
+const UNVERIFIED = 'Mainboards report nonsense for unconnected inputs, so these readings never raise a fault.';
 
 /** The sensors that node_exporter reports for a server without a BMC. */
 export function HostSensors({ member }: { readonly member: string }) {

@@ -17,7 +17,7 @@ import { bytesColumn, warningOf } from './storage.tsx';
 
 type FilesystemRow = WithGrowth<Outlook> & { readonly status: Status; readonly reason?: undefined };
 
-const RESERVE = 'Unlike in df, the reserve of root counts as used.';
+const RESERVE = 'Space reserved for root counts as used, unlike in df.';
 const DATASETS = 'A ZFS dataset shares the free space of its pool. It does not show how full the pool is.';
 
 interface OfServer {

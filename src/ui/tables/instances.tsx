@@ -98,7 +98,7 @@ export function instanceColumns(page: Page) {
     server: serverColumn<InstanceRow>(({ instance }) => instance.member),
     address: { title: 'Address', kind: 'text', ...extra, value: ({ instance }) => addressesOfInstance(instance)[0] },
     cpu: graphColumn<InstanceRow>(page, 'CPU', 'instanceCpu', {
-      help: 'Busy cores. A virtual machine needs an agent for its CPU and memory.',
+      help: 'Cores in use. A virtual machine needs an agent to report its CPU and memory.',
     }),
     memory: shareColumn<InstanceRow>(
       'Memory',
@@ -106,7 +106,7 @@ export function instanceColumns(page: Page) {
       {
         showsBytes: true,
         subtitle: memory.subtitle,
-        help: 'Without the page cache. The bar is the share of the limit.',
+        help: 'Excludes the page cache. The bar shows how much of the limit is used.',
       },
     ),
     disk: shareColumn<InstanceRow>(

@@ -86,7 +86,7 @@ export const networkColumns = (page: Page): readonly Column<NetworkRow>[] => [
     isExtra: true,
     value: ({ network }) => instanceCounts(page.facts).get(network.project)?.get(network.name) ?? 0,
   },
-  graphColumn(page, 'In', 'networkReceive', { help: 'What the instances with only this network receive' }),
+  graphColumn(page, 'In', 'networkReceive', { help: 'Traffic received by instances that are only on this network' }),
   usageColumn(page, 'Out', ['networkSend'], { isExtra: true }),
 ];
 

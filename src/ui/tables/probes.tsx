@@ -93,7 +93,7 @@ export const probeColumns = (page: Page, rows: readonly ProbeRow[]): readonly Co
     title: 'Certificate',
     kind: 'number',
     isExtra: true,
-    help: 'Time until the first certificate of the chain expires',
+    help: 'Time until the earliest expiry in the certificate chain',
     value: ({ probe }) => probe?.certificate?.expiresAt,
     cell: ({ probe }) => probe && showCertificate(page, probe),
   },

@@ -1,3 +1,4 @@
+import { plural } from '../../checks/finding.ts';
 import {
   type FailureImpact,
   listRedundancy,
@@ -15,8 +16,8 @@ import { type Page, usePage } from '../context.ts';
 const titles: Readonly<Record<Component, string>> = {
   psu: 'Power supplies',
   fan: 'Fans',
-  bond_leg: 'Links of a bond',
-  mesh_link: 'Links of the mesh',
+  bond_leg: 'Bond links',
+  mesh_link: 'Mesh links',
   switch: 'Switches',
   ceph_mon: 'Ceph monitors',
   ceph_mgr: 'Ceph managers',
@@ -30,7 +31,7 @@ const titles: Readonly<Record<Component, string>> = {
   vrrp_backup: 'VRRP routers',
   bgp_transit: 'Providers',
   anycast_origin: 'Anycast origins',
-  backend: 'Servers of a backend',
+  backend: 'Backend servers',
 };
 
 const titleOf = ({ component }: Redundancy): string => titles[component as Component];
@@ -45,7 +46,8 @@ const columns = (states: States): readonly Column<Redundancy>[] => [
     ],
   },
   {
-    title: 'May fail',
+    title: 'Failures tolerated',
+    key: 'may-fail',
     value: (row) => row.faults_tolerated,
     cell(row) {
       const look = states.ofSpare(row);
@@ -72,11 +74,11 @@ export function RedundancyTables() {
   const losses = [...members.map(describeMemberLoss), ...osds.map(describeOsdLoss)];
   const summary =
     atRisk.length === 0
-      ? `${rows.length === 1 ? 'The component' : `Each of ${rows.length} components`} tolerates a failure.`
-      : `Of ${rows.length} components, ${atRisk.length} ${atRisk.length === 1 ? 'tolerates' : 'tolerate'} no further failure.`;
+      ? `${rows.length === 1 ? 'The component' : `Each of the ${rows.length} components`} can tolerate a failure.`
+      : `${atRisk.length} of ${plural(rows.length, 'component')} cannot tolerate another failure.`;
   return (
     <>
-      <Card title="The next failure" id="next-failure">
+      <Card title="Impact of the next failure" id="next-failure">
         <ul class="rows compact spread">
           {losses.slice(0, MAX_LOSSES).map((text) => (
             <li>

@@ -82,7 +82,8 @@ const limitColumn = (title: string, side: 'lower' | 'upper'): Column<SensorRow> 
 });
 
 const marginColumn: Column<SensorRow> = {
-  title: 'Between the limits',
+  title: 'Position within limits',
+  key: 'between-the-limits',
   isExtra: true,
   value: ({ lower = 0, upper, value }) =>
     upper === undefined || upper <= lower ? undefined : (value - lower) / (upper - lower),

@@ -127,7 +127,7 @@ export function cpuTitle(
   { facts }: Pick<Page, 'facts'>,
   members: readonly string[] = [...hostSizes(facts).keys()],
 ): string {
-  return members.every((member) => hasNodeExporter(facts, member)) ? 'CPU' : 'CPU of instances';
+  return members.every((member) => hasNodeExporter(facts, member)) ? 'CPU' : 'Instance CPU';
 }
 
 /** The virtual machines that the CPU time of the instances lacks. @param member by default, all of them */
@@ -140,7 +140,7 @@ export function countUnmeasured({ facts }: Pick<Page, 'facts'>, member?: string)
 
 export function describeCpuGap(page: Page, member?: string): string | undefined {
   const count = countUnmeasured(page, member);
-  return count > 0 ? `lacks ${plural(count, 'VM')} without an agent` : undefined;
+  return count > 0 ? `excludes ${plural(count, 'VM')} without an agent` : undefined;
 }
 
 function memoryColumn(page: Page): Column<ServerRow> {
@@ -153,7 +153,7 @@ function memoryColumn(page: Page): Column<ServerRow> {
   return shareColumn('Memory', shareOf, { subtitle });
 }
 
-const cpuHelp = 'The CPU time of the whole server with node_exporter, and otherwise that of its instances';
+const cpuHelp = 'CPU usage of the whole server. Without node_exporter, only its instances are counted.';
 
 export function serverColumns(page: Page): readonly Column<ServerRow>[] {
   const { facts, verdict } = page;
@@ -181,7 +181,7 @@ export function serverColumns(page: Page): readonly Column<ServerRow>[] {
           : undefined,
       {
         ...extra,
-        help: 'Instances that run and have lost no service, of all instances',
+        help: 'Instances that are running with no service down, out of all instances',
       },
     ),
     countColumn('OSDs', ({ id }) => osdCounts(facts).get(id)),

@@ -86,7 +86,8 @@ export function serviceColumns(page: Page): readonly Column<ServiceRow>[] {
     serverColumn(({ service }) => service.member),
     graphColumn(page, 'Requests', 'serviceRequests'),
     {
-      title: 'Slowest answer',
+      title: 'Slowest response',
+      key: 'slowest-answer',
       kind: 'number',
       value: ({ seconds }) => seconds,
       cell: ({ seconds }) => showValue('seconds', seconds),

@@ -44,11 +44,11 @@ export const spaceColumns = (page: Page) =>
       }),
       {
         showsBytes: true,
-        help: 'The bar is the share of its size',
+        help: 'The bar shows how full it is',
       },
     ),
     growth: {
-      title: 'Last 7 days',
+      title: '7-day growth',
       key: 'in-7-days',
       kind: 'number',
       value: ({ growthBytes }) => growthBytes,
@@ -67,7 +67,7 @@ export const forecastColumn = <Of,>({ atMs }: Page, of: (row: Of) => Outlook | u
     if (!forecast) return <Unknown reason={outlook && describeOutlook(outlook, atMs)} />;
     const leftMs = forecast.fullAtMs - atMs;
     return (
-      <span title={`about ${formatDate(forecast.fullAtMs)}, ${describeBasis(forecast)}`}>
+      <span title={`around ${formatDate(forecast.fullAtMs)}, ${describeBasis(forecast)}`}>
         {leftMs > NOTICE_MS ? formatTimeLeft(leftMs) : <State look="degraded">{formatTimeLeft(leftMs)}</State>}
       </span>
     );
@@ -79,7 +79,7 @@ export function describeBases(outlooks: readonly Outlook[]): string | undefined 
   const days = [...new Set(outlooks.flatMap(({ forecast }) => forecast?.basisDays ?? []))].sort((a, b) => a - b);
   return days.length === 0
     ? undefined
-    : `forecast at the rate of the last ${[...new Set([days[0], days.at(-1)])].join(' to ')} days`;
+    : `forecast based on the last ${[...new Set([days[0], days.at(-1)])].join(' to ')} days`;
 }
 
 /** For a heading: the first of these spaces to be full. */

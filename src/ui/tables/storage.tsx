@@ -73,7 +73,7 @@ const spareColumn = <Row,>({ result, states }: Page, namesOf: (row: Row) => read
     isExtra: true,
     value,
     cell,
-    help: 'Servers that may fail before IO stops',
+    help: 'How many servers can fail without stopping I/O',
   };
 };
 

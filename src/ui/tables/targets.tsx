@@ -42,13 +42,15 @@ const columns: readonly Column<TargetView>[] = [
   },
   stateColumn(statusOf),
   {
-    title: 'Age',
+    title: 'Data age',
+    key: 'age',
     kind: 'number',
     value: ({ ageSeconds }) => ageSeconds,
     cell: ({ ageSeconds }) => (ageSeconds === undefined ? undefined : formatDuration(1000 * ageSeconds)),
   },
   {
-    title: 'Duration',
+    title: 'Read duration',
+    key: 'duration',
     kind: 'number',
     isExtra: true,
     value: ({ lastCycle }) => lastCycle?.durationSeconds,

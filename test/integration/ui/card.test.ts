@@ -46,7 +46,7 @@ test.each([
     expect(cardOf(open(demo, linkOf('Outage', { outage: 'instance.games.minecraft' })))).toBe(card);
     expect(cardOf(open(demo, linkOf('InstanceEndedByItself', { project: 'games', name: 'minecraft' })))).toBe(card);
     expect(open(demo, linkOf('InstanceEndedByItself', { project: 'games', name: 'arena' }))).toContain(
-      'does not see this fault',
+      'does not currently see this fault',
     );
   },
 );

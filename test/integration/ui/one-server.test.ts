@@ -69,6 +69,6 @@ test('a fault of a disk marks the tab Storage, which lists it', async () => {
 
 test('without node_exporter, the pages say what they lack', async () => {
   const render = await openPages('system-disk-fills', ['lxd']);
-  expect(textOf(render('/'))).toContain('CPU of instances');
+  expect(textOf(render('/'))).toContain('Instance CPU');
   expect(textOf(render('/monitoring'))).toMatch(/full system disks.*apt install/);
 });

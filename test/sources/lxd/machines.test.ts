@@ -81,7 +81,9 @@ test('the state is read again as soon as the metrics show that the agent is sile
 
 test.each([[['p/vm']], [[]]])('the page names the missing agent: %j', (withoutAgent) => {
   const { page } = observe().read(lxd({ instances: [instance('vm', 'a', { kind: 'virtual-machine' })], withoutAgent }));
-  expect(JSON.stringify(page('/instances/p/vm')).includes('An agent would add')).toBe(withoutAgent.length > 0);
+  expect(JSON.stringify(page('/instances/p/vm')).includes('Install and start the LXD or Incus agent')).toBe(
+    withoutAgent.length > 0,
+  );
 });
 
 test.each([

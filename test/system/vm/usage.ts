@@ -21,7 +21,7 @@ import {
   waitFor,
 } from './observer.ts';
 
-const NO_AGENT = 'No agent answers';
+const NO_AGENT = 'No agent is responding';
 const CPU_RULE = 'member_project_name:cpu_seconds:rate5m{name="vm1"}';
 const MEMORY_RULE = 'member:instances_memory_used:bytes';
 

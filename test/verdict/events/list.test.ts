@@ -11,7 +11,7 @@ test('an error that no check knows is shown as text and counted for a day, and l
   const { read } = observe();
   const { page, unexplainedErrors, verdict } = read(withFailures(backup('<b>no space</b>')));
   expect([verdict.state, unexplainedErrors]).toEqual(['ok', 1]);
-  expect(textOf(page('/'))).toContain('1 error in the last 24 hours that no fault explains');
+  expect(textOf(page('/'))).toContain('1 error in the last 24 hours, not linked to any fault');
   for (const url of ['/instances/p/web', '/servers/a', '/history?q=space'])
     expect(rowsOf(page(url), 'Events')[0]).toContain('Backing up instance failed: <b>no space</b>');
   expect(rowsOf(page('/servers/b'), 'Events')).toEqual([]);

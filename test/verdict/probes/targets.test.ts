@@ -129,7 +129,7 @@ test('the page lists an external route with the line to add, until a probe cover
       observe()
         .read(cluster({ forwards: [], instances, results }))
         .page('/probes'),
-      'Published without a probe',
+      'Published addresses without a probe',
     );
   expect(rows([])).toEqual([[PUBLIC, 'external route to p/web', 'its ports are unknown', `- tcp://${PUBLIC}:PORT`]]);
   expect(rows([{ name: 'site.example', owner: '' }])).toEqual([]);
