@@ -8,5 +8,5 @@ export const notMonitoredConfig = z
   .array(z.enum(layerNames))
   .default([])
   .describe(
-    'Layers that the cluster uses and that rackwatch is not meant to read: `[ceph, bgp]`. Otherwise the pages name a layer without a source, and `preflight` answers `unknown`. `external_storage` stands for all other shared storage pools.',
+    'Layers that the cluster uses and that rackwatch is not meant to read: `[ceph, bgp]`. Otherwise the web UI names a layer without a source, and `preflight` answers `unknown`. `external_storage` stands for all other shared storage pools.',
   );

@@ -42,7 +42,7 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
       .array(z.string().regex(/^[A-Za-z0-9_.-]+$/, 'not a host name'))
       .default([])
       .describe(
-        'Allowed host names in requests: `[rackwatch.example.net]`. IP addresses, localhost, names without a dot and the fully qualified name of the machine are always allowed. Without this key, only the pages, `/config` and reloads check the name, as a protection from DNS rebinding; `/metrics`, `/probe`, `/service-discovery` and health checks accept any name.',
+        'Allowed host names in requests: `[rackwatch.example.net]`. IP addresses, localhost, names without a dot and the fully qualified name of the machine are always allowed. Without this key, only the web UI, `/config` and reloads check the name, as a protection from DNS rebinding; `/metrics`, `/probe`, `/service-discovery` and health checks accept any name.',
       ),
     reload_by_http: z
       .boolean()
@@ -52,7 +52,7 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
       .boolean()
       .default(false)
       .describe(
-        'Show buttons on the pages that accept a fault and announce planned work. It also needs `basic_auth_users` in the web configuration, and `expectations.state_file`.',
+        'Show buttons in the web UI that accept a fault and announce planned work. It also needs `basic_auth_users` in the web configuration, and `expectations.state_file`.',
       ),
     web_config_file: z
       .string()
@@ -66,13 +66,13 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
           .describe('Address at which people open rackwatch, for links in notifications and dashboards.'),
         grafana: webUrl()
           .optional()
-          .describe('Address of Grafana for links on the pages: https://grafana.example.net.'),
+          .describe('Address of Grafana for links in the web UI: https://grafana.example.net.'),
         alertmanager: webUrl()
           .optional()
           .describe(
-            'Address of Alertmanager, for links and firing alerts on the pages, the check that alerts arrive, and the weekly report. With `notify`, rackwatch otherwise tries 127.0.0.1:9093.',
+            'Address of Alertmanager, for links and firing alerts in the web UI, the check that alerts arrive, and the weekly report. With `notify`, rackwatch otherwise tries 127.0.0.1:9093.',
           ),
-        prometheus: webUrl().optional().describe('Address of Prometheus, for the history on the pages.'),
+        prometheus: webUrl().optional().describe('Address of Prometheus, for the history in the web UI.'),
         cluster: z
           .string()
           .min(1)

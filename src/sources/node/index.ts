@@ -38,7 +38,7 @@ const MAX_BODY_BYTES = 32 * 2 ** 20;
 
 const hosts: Collector<NodeClient, NodeFacts> = {
   name: 'hosts',
-  help: 'Values of each server for the pages and findings. They are not exported again.',
+  help: 'Values of each server for the web UI and findings. They are not exported again.',
   metrics: [],
   entryKeys: hostEntryKeys,
   async collect({ client: { http, url }, clock, memory, reportUnread, signal }) {
