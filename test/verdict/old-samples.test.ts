@@ -1,7 +1,7 @@
-import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { Assessment } from '../../src/verdict/assessment.ts';
 import { collectGarbage } from '../support/collect-garbage.ts';
+import { eventually } from '../support/eventually.ts';
 import { watchRack } from './watched-rack.ts';
 
 test('the last result and the evidence of a fault keep no samples in memory', async () => {
@@ -25,10 +25,12 @@ test('the last result and the evidence of a fault keep no samples in memory', as
     return samples.map((families) => new WeakRef(families));
   };
   const samples = updateWithCopies();
-  await setImmediate();
-  collectGarbage();
 
   expect(records.latest?.findings).not.toEqual([]);
   expect(samples.length).toBeGreaterThan(0);
-  expect(samples.filter((one) => one.deref())).toEqual([]);
+  // The samples sometimes survive the first collection. No further update runs, so a real leak never passes.
+  await eventually(() => {
+    collectGarbage();
+    expect(samples.filter((one) => one.deref()).length).toBe(0);
+  });
 });
