@@ -42,8 +42,11 @@ const readExamples = (file: string) =>
     .map(([, , text = '']) => parse(text) as Record<string, unknown>)
     .filter((example) => !('scrape_configs' in example));
 
+/** What `init` writes at least. An example is added to it. */
+const baseConfig = { ...parse(readExample('lxd')), expectations: { state_file: 'state.json' } };
+
 const toConfig = (example: object) =>
-  parseConfig(configSchema(sources, insights), stringify({ ...parse(readExample('lxd')), ...example }), 'example');
+  parseConfig(configSchema(sources, insights), stringify({ ...baseConfig, ...example }), 'example');
 
 test.each(['README.md', ...guides])('the configuration examples of %s are valid', (file) => {
   const examples = readExamples(file);
