@@ -36,11 +36,11 @@ test.each(sources.map(({ name }) => name))('the manual has an example of the sou
 
 const guides = ['accept', 'deployment', 'notifications', 'probes'].map((name) => `docs/${name}.md`);
 
-/** The YAML blocks of a page, except for Prometheus' own configuration. */
+/** The YAML blocks of a page, except those for Prometheus and Alertmanager. */
 const readExamples = (file: string) =>
   [...read(file).matchAll(/^( *)```yaml\n(.*?)^\1```$/gms)]
     .map(([, , text = '']) => parse(text) as Record<string, unknown>)
-    .filter((example) => !('scrape_configs' in example));
+    .filter((example) => !('scrape_configs' in example || 'route' in example));
 
 /** What `init` writes at least. An example is added to it. */
 const baseConfig = { ...parse(readExample('lxd')), expectations: { state_file: 'state.json' } };

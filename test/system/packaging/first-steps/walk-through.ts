@@ -63,7 +63,7 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
     timeoutMs: 180_000,
   });
   // `run` rejects unless the exit code is 0.
-  await host.run(block('sh', /^rackwatch rehearse Outage$/m), cwd);
+  await host.run(block('sh', /^sudo rackwatch rehearse Outage$/m), cwd);
   expect(inbox.mails.map(({ subject }) => subject)).toContainEqual(expect.stringContaining('Outage'));
   await host.run('rackwatch upgrade-check', cwd);
 
