@@ -10,7 +10,7 @@ import { sources } from '../../src/sources/index.ts';
 import { root } from '../../tools/docs/generated-files.ts';
 import { readMenu } from '../../tools/docs/menu.ts';
 import { readExample } from '../../tools/docs/source-examples.ts';
-import { block, firstCommands } from './recipes.ts';
+import { block, firstCommands, listBlocks } from './recipes.ts';
 
 const read = (file: string): string => readFileSync(root + file, 'utf8');
 
@@ -38,8 +38,8 @@ const guides = ['accept', 'deployment', 'notifications', 'probes'].map((name) =>
 
 /** The YAML blocks of a page, except those for Prometheus and Alertmanager. */
 const readExamples = (file: string) =>
-  [...read(file).matchAll(/^( *)```yaml\n(.*?)^\1```$/gms)]
-    .map(([, , text = '']) => parse(text) as Record<string, unknown>)
+  listBlocks(read(file), 'yaml')
+    .map((text) => parse(text) as Record<string, unknown>)
     .filter((example) => !('scrape_configs' in example || 'route' in example));
 
 /** What `init` writes at least. An example is added to it. */

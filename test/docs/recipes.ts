@@ -6,15 +6,15 @@ const root = fileURLToPath(new URL('../../', import.meta.url));
 const pages = readdirSync(`${root}docs`).filter((name) => name.endsWith('.md'));
 const text = pages.map((page) => readFileSync(`${root}docs/${page}`, 'utf8')).join('\n');
 
-/**
- * Returns the code block of docs/ that matches the pattern, without indentation. @throws unless there is
- * exactly one
- */
-export function block(language: string, pattern: RegExp): string {
-  const blocks = [...text.matchAll(/^( *)```(\w+)\n([\s\S]*?)^\1```$/gm)]
+/** The code blocks of a Markdown text in this language, without indentation. */
+export const listBlocks = (markdown: string, language: string): readonly string[] =>
+  [...markdown.matchAll(/^( *)```(\w+)\n([\s\S]*?)^\1```$/gm)]
     .filter(([, , blockLanguage]) => blockLanguage === language)
-    .map(([, indent = '', , body = '']) => body.replaceAll(new RegExp(`^${indent}`, 'gm'), ''))
-    .filter((body) => pattern.test(body));
+    .map(([, indent = '', , body = '']) => body.replaceAll(new RegExp(`^${indent}`, 'gm'), ''));
+
+/** Returns the code block of docs/ that matches the pattern. @throws unless there is exactly one */
+export function block(language: string, pattern: RegExp): string {
+  const blocks = listBlocks(text, language).filter((body) => pattern.test(body));
   const [first] = blocks;
   if (first === undefined || blocks.length > 1)
     throw new Error(`${blocks.length} blocks in ${language} match ${pattern}`);
