@@ -40,10 +40,8 @@ import { osdColumns, osdRows } from '../tables/storage.tsx';
 import { sectionOf } from '../tabs.ts';
 
 function sumCharts(server?: string) {
-  const [disk, traffic] =
-    server === undefined
-      ? ['Instance disk I/O', 'Instance traffic']
-      : ['Disk I/O of current instances', 'Traffic of current instances'];
+  const disk = server === undefined ? 'Instance disk I/O' : 'Disk I/O of current instances';
+  const traffic = server === undefined ? 'Instance traffic' : 'Traffic of current instances';
   return (
     <>
       <Chart title={disk} lines={diskLines(WHOLE)} isSum by="disk" server={server} />
