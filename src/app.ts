@@ -1,15 +1,12 @@
 import type { Logger } from 'pino';
-import { createLimits } from './checks/limits.ts';
-import { listClusterValues } from './config/cluster-values.ts';
-import { configuredInsights, configuredSources, settingsDigests } from './config/load.ts';
-import { listOwnCertificates } from './config/own-certificates.ts';
+import { configuredSources } from './config/load.ts';
 import { keysOfStart, Reloader, type ReloadOptions } from './config/reloader.ts';
 import type { Config } from './config/schema.ts';
 import { type CompareFiles, DeliveryWatcher } from './delivery/watcher.ts';
 import { type Clock, type MonotonicMs, systemClock, type WallMs, wallOffset } from './engine/clock.ts';
 import type { CpuWatch } from './engine/cpu-shortage.ts';
+import type { DemoControls } from './engine/demo-controls.ts';
 import { describeError } from './engine/errors.ts';
-import { yieldIfNeeded } from './engine/event-loop.ts';
 import { type FactsView, factsView } from './engine/insight.ts';
 import type { DiscoveredAddress } from './engine/source.ts';
 import type { DescribedTarget } from './engine/source-runtime.ts';
@@ -18,14 +15,12 @@ import { allTargets, type FreshRead, type PoolOptions, type TargetFilter, Target
 import type { InsightResult } from './insights/run-insight.ts';
 import { deriveForSources } from './model/derived.ts';
 import type { FailureImpact } from './model/next-failure/next-failure.ts';
-import { describeSetup } from './model/not-verified/setup.ts';
-import { createProcessRegistry } from './telemetry/process-metrics.ts';
-import { renderProbe, renderScrape } from './telemetry/scrape-text.ts';
+import { Scraper, SELF_SOURCE } from './telemetry/scraper.ts';
 import type { ProcessErrors } from './telemetry/self-metrics.ts';
-import { Assessment, type AssessmentSettings } from './verdict/assessment.ts';
-import { migrateEntries, migrationTo } from './verdict/migration.ts';
+import { Assessment } from './verdict/assessment.ts';
 import { freshSources } from './verdict/preflight/coverage.ts';
 import type { Preflight } from './verdict/preflight/preflight.ts';
+import { assessmentSettingsOf } from './verdict/settings.ts';
 import { UpdateSchedule } from './verdict/update-schedule.ts';
 import type { Verdict } from './verdict/verdict.ts';
 
@@ -42,48 +37,14 @@ export interface AppOptions extends ReloadOptions {
   readonly demo?: DemoControls;
 }
 
-/** Controls of the simulated cluster on the status page. */
-export interface DemoControls {
-  /** The few scenarios with which the menu starts. They are also in their groups. */
-  readonly mainScenarios: readonly { readonly name: string; readonly help: string }[];
-  readonly scenarioGroups: readonly {
-    readonly title: string;
-    readonly scenarios: readonly { readonly name: string; readonly help: string }[];
-  }[];
-  /** The names of the scenarios whose fault has an alert, but no finding. */
-  readonly judgedByPrometheus?: ReadonlySet<string>;
-  /** The running or most recent scenario, with its log. Undefined after a reset. */
-  readonly latestRun:
-    | {
-        readonly scenario: { readonly name: string };
-        readonly log: readonly { readonly at: number; readonly text: string }[];
-      }
-    | undefined;
-  /** Resets the cluster and starts a scenario. @throws for an unknown name */
-  play(name: string): void;
-  /** Stops the scenario and resets the cluster. */
-  reset(): void;
-}
-
-/** Value of `?source=` for rackwatch's own metrics and the insights. */
-const SELF_SOURCE = 'rackwatch';
-
-/**
- * Only unfiltered scrapes and `?source=rackwatch` include insights and process metrics, because other scrapes cover
- * only a part of the cluster.
- */
-const includesSelfIn = ({ sources, targets }: TargetFilter): boolean =>
-  targets.length === 0 && (sources.length === 0 || sources.includes(SELF_SOURCE));
-
 /** Time reserved within the scrape timeout for rendering and sending the response. */
 const RESPONSE_RESERVE_MS = 500;
 
-/** The application without HTTP and CLI: configuration, targets, insights and checks. */
+/** The application without HTTP and CLI. It connects the targets of the current configuration with their assessment. */
 export class App {
   readonly demo: DemoControls | undefined;
   readonly log: Logger;
   readonly delivery: DeliveryWatcher;
-  readonly registry = createProcessRegistry();
   readonly #options: AppOptions;
   readonly #clock: Clock;
   readonly #reloader: Reloader;
@@ -91,9 +52,9 @@ export class App {
   #wallOffset: number;
   #pool: TargetPool;
   #oldPoolsClosed: Promise<unknown> = Promise.resolve();
-  #rendered: Promise<unknown> = Promise.resolve();
   readonly #assessment: Assessment;
   readonly #updates: UpdateSchedule;
+  readonly #scraper: Scraper;
 
   constructor(options: AppOptions) {
     this.#options = options;
@@ -111,9 +72,25 @@ export class App {
     );
     this.#reloader = new Reloader(options, this.#clock, (config) => this.#apply(config));
     const { writesStateFile = false, log } = options;
-    this.#assessment = new Assessment(this.#settingsOf(options.config), { log, writesStateFile, clock: this.#clock });
+    const settings = assessmentSettingsOf(options.config, options, this.delivery);
+    this.#assessment = new Assessment(settings, { log, writesStateFile, clock: this.#clock });
     this.#pool = this.#openPool(options.config);
     this.#updates = new UpdateSchedule(this.#clock, () => this.#update());
+    this.#scraper = new Scraper({
+      assessment: this.#assessment,
+      updates: this.#updates,
+      pool: () => this.#pool,
+      now: () => this.#now(),
+      describeProcess: () => ({
+        reload: this.#reloader.state,
+        isDemo: this.demo !== undefined,
+        processErrors: options.processErrors?.(),
+      }),
+    });
+  }
+
+  get registry(): Scraper['registry'] {
+    return this.#scraper.registry;
   }
 
   get config(): Config {
@@ -129,20 +106,9 @@ export class App {
     return this.#clock.monotonic() + Math.max(timeoutMs - RESPONSE_RESERVE_MS, timeoutMs / 2);
   }
 
-  /**
-   * Reads the targets, updates the state, and returns the metrics text as a list of buffers.
-   * @param isAbandoned whether the client has left. The text is then empty.
-   */
-  async scrape(deadline: MonotonicMs, filter: TargetFilter = allTargets, isAbandoned = () => false): Promise<Buffer[]> {
-    const isSelfOnly = filter.sources.length > 0 && filter.sources.every((name) => name === SELF_SOURCE);
-    const views = isSelfOnly ? [] : await this.#pool.scrape(deadline, filter, () => this.#updates.later());
-    if (!includesSelfIn(filter)) return this.#render(views, filter);
-    // One at a time, so that scrapes that time out while they wait take no CPU time from the next.
-    const text = this.#rendered.then(() => (isAbandoned() ? [] : this.#render(views, filter)));
-    this.#rendered = Promise.allSettled([text]).then(yieldIfNeeded);
-    const chunks = await text;
-    if (chunks.length === 0) this.#updates.soon();
-    return chunks;
+  /** Reads the targets, updates the state, and returns the text of `/metrics`. */
+  scrape(deadline: MonotonicMs, filter: TargetFilter = allTargets, isAbandoned = () => false): Promise<Buffer[]> {
+    return this.#scraper.scrape(deadline, filter, isAbandoned);
   }
 
   /** Records a scrape from outside. `scrape` does not, because commands call it too. */
@@ -183,8 +149,8 @@ export class App {
   }
 
   /** Reads an address that is not a configured target. @throws SourceError if probing it is not allowed */
-  async probe(source: string, address: string, module: string, deadline: MonotonicMs): Promise<Buffer[]> {
-    return renderProbe(await this.#pool.probe(source, address, module, deadline), this.#now());
+  probe(source: string, address: string, module: string, deadline: MonotonicMs): Promise<Buffer[]> {
+    return this.#scraper.probe(source, address, module, deadline);
   }
 
   /** Addresses for the service discovery of Prometheus. */
@@ -285,7 +251,7 @@ export class App {
     for (const key of keysOfStart)
       if (config[key] !== this.#config[key]) this.log.warn(`the new ${key} takes effect at the next start`);
     this.#config = config;
-    this.#assessment.configure(this.#settingsOf(config));
+    this.#assessment.configure(assessmentSettingsOf(config, this.#options, this.delivery));
     this.log.level = config.log.level;
     this.#oldPoolsClosed = Promise.all([this.#oldPoolsClosed, oldPool.retire(this.#pool)]);
     return this.#oldPoolsClosed;
@@ -295,21 +261,6 @@ export class App {
     // Closing the sources fails their running cycles, which must not be stored as faults.
     this.#updates.close();
     await Promise.all([this.#pool.close(), this.#oldPoolsClosed, this.#assessment.close()]);
-  }
-
-  #settingsOf(config: Config): AssessmentSettings {
-    return {
-      insights: configuredInsights(config, this.#options.insights),
-      expectations: migrateEntries(config.expectations, migrationTo(config.sources)),
-      limits: createLimits(config.limits),
-      notMonitored: config.not_monitored,
-      setup: describeSetup(config, this.#options, () => this.delivery.isScraped),
-      clusterValues: listClusterValues(config),
-      delivery: this.delivery,
-      ownCertificates: listOwnCertificates(config),
-      digests: settingsDigests(config, this.#options.sources),
-      profiles: new Map(this.#options.sources.map(({ name, profile }) => [name, profile])),
-    };
   }
 
   #openPool(config: Config, previous?: TargetPool): TargetPool {
@@ -324,21 +275,5 @@ export class App {
         deriveForSources(this.#assessment.factsOf(views, this.#clock.now()), earlier, this.#assessment.remembered),
     };
     return new TargetPool(configuredSources(config, this.#options.sources), options, previous);
-  }
-
-  async #render(views: readonly TargetView[], filter: TargetFilter): Promise<Buffer[]> {
-    const includesSelf = includesSelfIn(filter);
-    if (!includesSelf) this.#updates.soon();
-    const [allViews, nowMs] = [this.#pool.views(), this.#now()];
-    const evaluation = includesSelf ? this.#updates.run(() => this.#assessment.update(allViews, nowMs)) : undefined;
-    const scraped = includesSelf ? undefined : [...new Set([...filter.sources, ...views.map(({ source }) => source)])];
-    const alerts = this.#assessment.alerts.report(this.#pool.sources, scraped);
-    const own = {
-      reload: this.#reloader.state,
-      isDemo: this.demo !== undefined,
-      processErrors: this.#options.processErrors?.(),
-    };
-    const chunks = await renderScrape({ ...own, views, alerts, nowMs }, this.#assessment, evaluation);
-    return includesSelf ? [...chunks, Buffer.from(await this.registry.metrics())] : chunks;
   }
 }

@@ -1,5 +1,5 @@
 import type { FastifyInstance } from 'fastify';
-import type { DemoControls } from '../app.ts';
+import type { DemoControls } from '../engine/demo-controls.ts';
 import { listScenarios } from '../ui/components/demo-banner.tsx';
 
 /** `POST /demo/play/NAME` and `POST /demo/reset`, for the menu in the banner of the demo. */

@@ -1,7 +1,6 @@
 import type { CheckInput } from '../checks/check.ts';
 import type { FindingId } from '../checks/finding.ts';
 import { findFaults } from '../checks/index.ts';
-import type { ExpectationsConfig } from '../config/expectations.ts';
 import { SourceError } from '../engine/errors.ts';
 import { yieldIfNeeded } from '../engine/event-loop.ts';
 import { type FactsView, factsView, type InsightInput } from '../engine/insight.ts';
@@ -29,7 +28,6 @@ import {
   createCheckInput,
   deriveRouteFaults,
   deriveServices,
-  type InputSettings,
   serverMembersOf,
 } from './check-input.ts';
 import { Continuity } from './continuity.ts';
@@ -49,16 +47,8 @@ import { type Preflight, preparePreflight } from './preflight/preflight.ts';
 import { RebootAnswers } from './reboot-answers.ts';
 import { listRebootSigns } from './reboots.ts';
 import { type Evaluation, Records } from './records.ts';
+import type { AssessmentSettings } from './settings.ts';
 import { allFindingsOf, computeVerdict, findingsOf, type Verdict } from './verdict.ts';
-
-export interface AssessmentSettings extends InputSettings {
-  readonly expectations: ExpectationsConfig;
-  /**
-   * Digest of the settings of each configured source. Targets that disappear when the digest changes were removed
-   * from the configuration, so they are not reported as missing.
-   */
-  readonly digests: Readonly<Record<string, string>>;
-}
 
 type InsightFacts = Pick<InsightInput, 'facts' | 'nowMs'>;
 

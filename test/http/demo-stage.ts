@@ -1,4 +1,4 @@
-import type { DemoControls } from '../../src/app.ts';
+import type { DemoControls } from '../../src/engine/demo-controls.ts';
 
 /** Controls with one scenario that record calls. */
 export function quietDemo(): DemoControls & { readonly asked: string[] } {

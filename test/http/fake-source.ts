@@ -1,6 +1,7 @@
 import pino, { type Logger } from 'pino';
 import { z } from 'zod';
-import { App, type DemoControls } from '../../src/app.ts';
+import { App } from '../../src/app.ts';
+import type { DemoControls } from '../../src/engine/demo-controls.ts';
 import { SourceError } from '../../src/engine/errors.ts';
 import { type AnyInsight, defineFacts } from '../../src/engine/insight.ts';
 import { gauge } from '../../src/engine/metric.ts';

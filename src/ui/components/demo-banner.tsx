@@ -1,4 +1,4 @@
-import type { DemoControls } from '../../app.ts';
+import type { DemoControls } from '../../engine/demo-controls.ts';
 import { useVisit } from '../context.ts';
 import { relativeTo } from '../urls.ts';
 import { Time } from './basics.tsx';

@@ -1,0 +1,105 @@
+import type { MonotonicMs, WallMs } from '../engine/clock.ts';
+import { yieldIfNeeded } from '../engine/event-loop.ts';
+import type { Emit } from '../engine/metric.ts';
+import { exposedTexts } from '../engine/snapshot.ts';
+import type { TargetView } from '../engine/target.ts';
+import type { TargetFilter, TargetPool } from '../engine/target-pool.ts';
+import { expose } from '../engine/text/exposition.ts';
+import { SampleBuffer } from '../engine/text/sample-buffer.ts';
+import type { Assessment } from '../verdict/assessment.ts';
+import type { Evaluation } from '../verdict/records.ts';
+import type { UpdateSchedule } from '../verdict/update-schedule.ts';
+import { createProcessRegistry } from './process-metrics.ts';
+import { emitTarget, emitTimeZone, renderSelfMetrics } from './self-metrics.ts';
+
+/** Value of `?source=` for rackwatch's own metrics and the insights. */
+export const SELF_SOURCE = 'rackwatch';
+
+/**
+ * Only unfiltered scrapes and `?source=rackwatch` include insights and process metrics, because other scrapes cover
+ * only a part of the cluster.
+ */
+const includesSelfIn = ({ sources, targets }: TargetFilter): boolean =>
+  targets.length === 0 && (sources.length === 0 || sources.includes(SELF_SOURCE));
+
+type SelfMetrics = Parameters<typeof renderSelfMetrics>[0];
+type Scrape = Omit<SelfMetrics, 'conclusions' | 'insights'>;
+
+interface ScraperOptions {
+  readonly assessment: Assessment;
+  readonly updates: UpdateSchedule;
+  /** A reload replaces the pool, even during a scrape. */
+  pool(): TargetPool;
+  now(): WallMs;
+  describeProcess(): Pick<SelfMetrics, 'reload' | 'isDemo' | 'processErrors'>;
+}
+
+/** Produces the text of `/metrics` and `/probe`, as lists of buffers. */
+export class Scraper {
+  readonly registry = createProcessRegistry();
+  readonly #options: ScraperOptions;
+  #rendered: Promise<unknown> = Promise.resolve();
+
+  constructor(options: ScraperOptions) {
+    this.#options = options;
+  }
+
+  /** @param isAbandoned whether the client has left. The text is then empty. */
+  async scrape(deadline: MonotonicMs, filter: TargetFilter, isAbandoned: () => boolean): Promise<Buffer[]> {
+    const { pool, updates } = this.#options;
+    const isSelfOnly = filter.sources.length > 0 && filter.sources.every((name) => name === SELF_SOURCE);
+    const views = isSelfOnly ? [] : await pool().scrape(deadline, filter, () => updates.later());
+    if (!includesSelfIn(filter)) return this.#renderPart(views, filter);
+    // One at a time, so that scrapes that time out while they wait take no CPU time from the next.
+    const text = this.#rendered.then(() => (isAbandoned() ? [] : this.#renderWithSelf(views)));
+    this.#rendered = Promise.allSettled([text]).then(yieldIfNeeded);
+    const chunks = await text;
+    if (chunks.length === 0) updates.soon();
+    return chunks;
+  }
+
+  async probe(source: string, address: string, module: string, deadline: MonotonicMs): Promise<Buffer[]> {
+    const view = await this.#options.pool().probe(source, address, module, deadline);
+    const buffer = new SampleBuffer();
+    emitTarget(buffer.emit, view);
+    emitTimeZone(buffer.emit, this.#options.now());
+    return expose([buffer.seal(), ...exposedTexts(view.snapshot)]);
+  }
+
+  #renderPart(views: readonly TargetView[], filter: TargetFilter): Promise<Buffer[]> {
+    const { assessment, describeProcess, now, pool, updates } = this.#options;
+    updates.soon();
+    const nowMs = now();
+    const scraped = [...new Set([...filter.sources, ...views.map(({ source }) => source)])];
+    const alerts = assessment.alerts.report(pool().sources, scraped);
+    return this.#render({ ...describeProcess(), views, alerts, nowMs });
+  }
+
+  async #renderWithSelf(views: readonly TargetView[]): Promise<Buffer[]> {
+    const { assessment, describeProcess, now, pool, updates } = this.#options;
+    const allViews = pool().views();
+    const nowMs = now();
+    const evaluation = updates.run(() => assessment.update(allViews, nowMs));
+    const alerts = assessment.alerts.report(pool().sources, undefined);
+    const chunks = await this.#render({ ...describeProcess(), views, alerts, nowMs }, evaluation);
+    return [...chunks, Buffer.from(await this.registry.metrics())];
+  }
+
+  /** Without an evaluation, the text has neither the verdict nor the insights. */
+  async #render(scrape: Scrape, evaluation?: Evaluation): Promise<Buffer[]> {
+    const { assessment } = this.#options;
+    const conclusions = evaluation && {
+      verdict: evaluation.verdict,
+      ownCertificates: evaluation.input.ownCertificates,
+      rebootReadiness: await assessment.rebootAnswers.recent(evaluation),
+      emitExpectations: (emit: Emit) => assessment.emitExpectations(emit),
+    };
+    const insights = evaluation ? await assessment.deriveInsights(evaluation) : [];
+    await yieldIfNeeded();
+    return expose([
+      renderSelfMetrics({ ...scrape, insights, conclusions }),
+      ...scrape.views.flatMap(({ snapshot }) => exposedTexts(snapshot)),
+      ...insights.flatMap(({ text }) => text ?? []),
+    ]);
+  }
+}
