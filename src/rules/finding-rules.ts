@@ -1,6 +1,7 @@
 import { hasFindings, identityOf } from '../checks/alert-series.ts';
 import type { FaultDefinition } from '../checks/definition.ts';
 import { faults } from '../checks/index.ts';
+import { absenceMatcher } from '../checks/members/absence.ts';
 import { endedAlertsOf, heldAlertsOf, mergedAlerts, onProcess, perFile, RANK, recorded } from '../checks/recordings.ts';
 import { cluster, promql, type Recording, type Template, type Text } from '../checks/template.ts';
 import { speakers } from '../checks/watching/outage.ts';
@@ -34,7 +35,7 @@ const cutOff = recordedIn(
   ),
 );
 
-const ABSENCES = 'ALERTS{alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway", alertstate="firing"}';
+const ABSENCES = `ALERTS{${absenceMatcher}, alertstate="firing"}`;
 
 const absentMembers = recordedIn(
   'lxd',

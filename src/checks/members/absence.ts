@@ -12,6 +12,11 @@ import { ifItLasts } from '../settling.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { findMemberFaults } from './worst-fault.ts';
 
+/** While one of these fires, its member is away. */
+export const absenceAlerts: readonly string[] = ['MemberInMaintenance', 'MemberOffline', 'MemberHealedAway'];
+
+export const absenceMatcher = `alertname=~"${absenceAlerts.join('|')}"`;
+
 export const isOffline = ({ check, part, planned }: Finding): boolean =>
   check === 'MemberOffline' || (check === 'BmcPoweredOff' && part === 'members' && !planned);
 

@@ -1,3 +1,4 @@
+import { absenceMatcher } from '../../checks/members/absence.ts';
 import {
   formatMatcher,
   type InhibitRule,
@@ -70,7 +71,7 @@ function checkAbsentLabel(rules: readonly InhibitRule[]): readonly Change[] {
       reason:
         'no inhibition rule compares the label absent, so a failed member also sends notifications about its power and its gateways',
       suggestedLines: [
-        '- source_matchers: [alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway"]',
+        `- source_matchers: [${absenceMatcher}]`,
         '  target_matchers: [alertname=~"BmcPoweredOff|OvnGatewayNotPreferred"]',
         '  equal: [cluster, absent]',
       ],

@@ -1,6 +1,7 @@
 import { hasFindings } from '../../checks/alert-series.ts';
 import type { FaultDefinition } from '../../checks/definition.ts';
 import { affectsState, type DatedFinding, findingKey } from '../../checks/finding.ts';
+import { absenceAlerts } from '../../checks/members/absence.ts';
 import type { Cover } from '../outages/outage.ts';
 import type { FindingSeries } from './select.ts';
 
@@ -29,8 +30,6 @@ function findTellers(all: readonly FindingSeries[]) {
     }
   return tellers;
 }
-
-const absenceAlerts = ['MemberInMaintenance', 'MemberOffline', 'MemberHealedAway'];
 
 /** The sources are read at different times, so an effect may be seen before the absence. */
 const MAX_LEAD_MS = 120_000;
