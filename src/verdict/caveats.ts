@@ -1,3 +1,4 @@
+import { sourcesOfAlert } from '../checks/alert-inputs.ts';
 import { hasFindings } from '../checks/alert-series.ts';
 import type { CheckInput } from '../checks/check.ts';
 import { capitalized } from '../checks/finding.ts';
@@ -9,19 +10,33 @@ import type { NotVerifiedItem } from './not-verified.ts';
 
 const MAX_SUMMARY_LENGTH = 160;
 
-/** Our warnings and critical alerts for which rackwatch cannot have a finding, the critical ones first. */
-export function listUnjudgedAlerts(
-  { activeAlerts = [] }: CheckInput,
+/** Whether an alert of rackwatch's rules only repeats a finding, later and for longer. */
+export function repeatsFinding(
+  { labels: { alertname = '', instance, outage } }: ActiveAlert,
+  { setup }: CheckInput,
   notVerified: readonly NotVerifiedItem[],
-): readonly ActiveAlert[] {
-  const unjudged = activeAlerts.filter(({ labels: { alertname = '', component, explained, outage, rehearsal } }) => {
-    // These outlast the findings that they have reported.
-    if (outage || explained) return false;
-    const fault = faultsByName.get(alertname);
-    if (!fault || rehearsal || (component ?? fault.alert.component) !== fault.alert.component) return false;
-    // Prometheus can have an input that the check lacks, such as node_exporter.
-    return !hasFindings(fault) || notVerified.some(({ alerts }) => alerts.includes(alertname));
-  });
+): boolean {
+  const fault = faultsByName.get(alertname);
+  if (!fault) return false;
+  if (outage) return true;
+  const isOfOtherScrapeTarget = instance && !fault.alert.isPerReplica;
+  if (!hasFindings(fault) || isOfOtherScrapeTarget) return false;
+  // Prometheus can have an input that the check lacks, such as node_exporter.
+  const isUnread = sourcesOfAlert(fault.alert).every((source) => setup?.absentSources.includes(source));
+  return !isUnread && !notVerified.some(({ alerts }) => alerts.includes(alertname));
+}
+
+/** False for a rehearsal, and for somebody else's alert of the same name. */
+function isOurFault({ labels: { alertname = '', component, rehearsal } }: ActiveAlert): boolean {
+  const own = faultsByName.get(alertname)?.alert.component;
+  return own !== undefined && !rehearsal && (component ?? own) === own;
+}
+
+/** Our warnings and critical alerts for which rackwatch cannot have a finding, the critical ones first. */
+export function listUnjudgedAlerts(input: CheckInput, notVerified: readonly NotVerifiedItem[]): readonly ActiveAlert[] {
+  const unjudged = (input.activeAlerts ?? []).filter(
+    (alert) => isOurFault(alert) && !alert.labels['explained'] && !repeatsFinding(alert, input, notVerified),
+  );
   return ['critical', 'warning'].flatMap((severity) =>
     unjudged.filter(({ labels }) => labels['severity'] === severity),
   );

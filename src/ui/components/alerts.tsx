@@ -1,9 +1,8 @@
-import { sourcesOfAlert } from '../../checks/alert-inputs.ts';
-import { hasFindings } from '../../checks/alert-series.ts';
 import { faultsByName } from '../../checks/index.ts';
 import type { ActiveAlert } from '../../model/delivery.ts';
+import { repeatsFinding } from '../../verdict/caveats.ts';
 import type { Look } from '../../verdict/states/looks.ts';
-import { type Page, usePage } from '../context.ts';
+import { usePage } from '../context.ts';
 import { alertsUrl, linksOf } from '../urls.ts';
 import { Card, Mark, Since } from './basics.tsx';
 import { RunbookLink } from './findings.tsx';
@@ -26,24 +25,14 @@ function Runbook({ annotations, labels }: ActiveAlert) {
   return faultsByName.has(name) ? <RunbookLink check={name} /> : null;
 }
 
-/** Such an alert only repeats a card, later and for longer. That of another scrape target has the label `instance`. */
-function repeatsFinding({ labels }: ActiveAlert, { result, verdict }: Page): boolean {
-  const { alertname = '', instance, outage, rehearsal } = labels;
-  const fault = faultsByName.get(alertname);
-  if (!fault || rehearsal) return false;
-  if (outage) return true;
-  if (!hasFindings(fault) || (instance && !fault.alert.isPerReplica)) return false;
-  const isUnread = sourcesOfAlert(fault.alert).every((source) => result.input.setup?.absentSources.includes(source));
-  return !isUnread && !verdict.notVerified.some(({ alerts }) => alerts.includes(alertname));
-}
-
 /** The firing alerts with these labels that have no card, the most severe first. Nothing is rendered if there are none. */
 export function Alerts({ labels = {} }: { readonly labels?: Readonly<Record<string, string>> }) {
   const page = usePage();
-  const alerts = (page.result.input.activeAlerts ?? [])
-    .filter(
-      (alert) => alert.labels['severity'] !== 'none' && !alert.labels['explained'] && !repeatsFinding(alert, page),
-    )
+  const { input } = page.result;
+  const hasCard = (alert: ActiveAlert) =>
+    !alert.labels['rehearsal'] && repeatsFinding(alert, input, page.verdict.notVerified);
+  const alerts = (input.activeAlerts ?? [])
+    .filter((alert) => alert.labels['severity'] !== 'none' && !alert.labels['explained'] && !hasCard(alert))
     .filter((alert) => Object.entries(labels).every(([label, value]) => alert.labels[label] === value))
     .toSorted((a, b) => rankOf(b) - rankOf(a) || b.startedAtMs - a.startedAtMs);
   if (alerts.length === 0) return null;
