@@ -102,21 +102,20 @@ function* readSummary(files: ValueFiles, grid: Grid, placement: Placement): Gene
   return { grid, series, sums };
 }
 
-/** A year of the reference cluster, or a month of 1,000 instances. */
-const MAX_VALUES_AT_ONCE = 7e6;
+/** Tens of milliseconds of work: about two weeks of the reference cluster. */
 const VALUES_PER_TURN = 3e5;
 
 /** Reads a small summary at once. A large one continues between other work, because it would delay scrapes. */
 export class SummaryReader {
   readonly grid: Grid;
-  readonly #blocks: Generator<number, Summary>;
+  /** Resolves after the last turn, even if the read has failed. */
+  readonly finished: Promise<void>;
   #summary: Summary | undefined;
   #error: unknown;
 
-  constructor(files: ValueFiles, grid: Grid, placement: Placement, maxValues = MAX_VALUES_AT_ONCE) {
+  constructor(files: ValueFiles, grid: Grid, placement: Placement, valuesPerTurn = VALUES_PER_TURN) {
     this.grid = grid;
-    this.#blocks = readSummary(files, grid, placement);
-    this.#read(maxValues);
+    this.finished = this.#read(readSummary(files, grid, placement), valuesPerTurn);
   }
 
   /** Undefined until it is complete. @throws an error of the read, which must fail a page and not the process */
@@ -125,14 +124,17 @@ export class SummaryReader {
     return this.#summary;
   }
 
-  #read(maxValues: number): void {
+  async #read(blocks: Generator<number, Summary>, valuesPerTurn: number): Promise<void> {
     try {
-      for (let count = 0; count < maxValues && !this.#summary; ) {
-        const next = this.#blocks.next();
-        if (next.done) this.#summary = next.value;
-        else count += next.value;
+      let count = 0;
+      let next = blocks.next();
+      for (; !next.done; next = blocks.next()) {
+        count += next.value;
+        if (count < valuesPerTurn) continue;
+        count = 0;
+        await new Promise((resolve) => setTimeout(resolve).unref());
       }
-      if (!this.#summary) setTimeout(() => this.#read(VALUES_PER_TURN)).unref();
+      this.#summary = next.value;
     } catch (error) {
       this.#error = error;
     }

@@ -103,9 +103,9 @@ export class ValueRecorder {
     return series && this.#addOpen([measure, id], new Means(series.grid, series.of(measure)?.get(id)));
   }
 
-  /** Whether `summarize` and `sum` have no values yet, because the range is still being read. */
-  isReading(range: RangeName): boolean {
-    return [...this.#summaries].some(([key, reader]) => key.startsWith(range) && !reader.summary);
+  /** Defined while `summarize` and `sum` have no values yet, because the range is still being read. */
+  pendingRead(range: RangeName): Promise<void> | undefined {
+    return [...this.#summaries].find(([key, reader]) => key.startsWith(range) && !reader.summary)?.[1].finished;
   }
 
   /** The sum of the instances of a server. @param ids those of them that `Usage` has */

@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { App } from '../app.ts';
 import { waitAtMost } from '../engine/clock.ts';
-import type { Visit } from '../ui/context.ts';
+import { rangeOf, type View, type Visit } from '../ui/context.ts';
 import { runbook } from '../ui/pages/runbook.tsx';
 import { type Rendered, renderLive, renderPage } from '../ui/render.tsx';
 import { showsReboots, views } from '../ui/routes.ts';
@@ -33,6 +33,20 @@ async function rebootAnswers({ assessment }: App): Promise<Visit['reboots']> {
   return latest && waitAtMost(assessment.rebootAnswers.matching(latest), MAX_WAIT_FOR_REBOOTS_MS);
 }
 
+/** After this time, a page is shown with a note in place of the values, and gets them with its next update. */
+const MAX_WAIT_FOR_ARCHIVE_MS = 2000;
+
+/** Rendering starts the read of a long time range, which continues between other work. */
+async function renderWithArchive(visit: () => Visit, view: View): Promise<Rendered> {
+  const render = () => inTurn(() => renderPage(visit(), view));
+  const first = await render();
+  const current = visit();
+  const read = current.app.assessment.records.archive?.values.pendingRead(rangeOf(current));
+  if (!read) return first;
+  await waitAtMost(read, MAX_WAIT_FOR_ARCHIVE_MS);
+  return render();
+}
+
 function sendPage(request: FastifyRequest, reply: FastifyReply, { html, isFound }: Rendered): Promise<FastifyReply> {
   reply.code(isFound ? 200 : 404).type('text/html; charset=utf-8');
   reply.header('content-security-policy', contentSecurityPolicy).header('cache-control', 'no-store');
@@ -55,7 +69,7 @@ export function pageRoutes(server: FastifyInstance, app: App, requiresLogin: () 
     server.get<{ Querystring: { part?: unknown } }>(route, async (request, reply) => {
       if (Array.isArray(request.query.part)) return reply.code(400).send('name one part: /?part=ID\n');
       const reboots = showsReboots(route) ? await rebootAnswers(app) : undefined;
-      return sendPage(request, reply, await inTurn(() => renderPage(visitOf(request, reboots), view)));
+      return sendPage(request, reply, await renderWithArchive(() => visitOf(request, reboots), view));
     });
   server.get<{ Params: { name: string } }>('/runbooks/:name', async (request, reply) => {
     // Alerts and other runbooks link to the name of the file.

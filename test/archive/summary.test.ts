@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { Journal } from '../../src/archive/journal.ts';
 import { gridUntil, type Mean } from '../../src/archive/means.ts';
 import { SummaryReader } from '../../src/archive/summary.ts';
@@ -40,12 +40,10 @@ test('an hour that is stored twice counts once in a sum', () => {
   expect(summary?.sums.of('instanceWrite', 'a')?.mean).toBe(30);
 });
 
-test('a large summary is read in turns, and has no values until it is complete', () => {
-  vi.useFakeTimers();
-  onTestFinished(() => void vi.useRealTimers());
+test('a large summary is read in turns, and has no values until it is complete', async () => {
   const files = write([0, 30], (hour) => ({ value: hour }));
   const reader = new SummaryReader(files, gridUntil(ranges.week, START + 30 * HOUR_MS), placement, 1);
   expect(reader.summary).toBeUndefined();
-  vi.runAllTimers();
+  await reader.finished;
   expect(reader.summary?.sums.of('instanceWrite', 'a')?.mean).toBe(45);
 });
