@@ -112,6 +112,8 @@ export interface AlertDefinition {
   readonly otherLabels?: readonly string[];
   /** Selects its findings, if these are not all those of its own check. */
   readonly firesFor?: SelectFindings;
+  /** Whether `firesFor` lacks the data to decide on a series. It then stays for as long as its findings do. */
+  readonly lacksInput?: (labels: Labels, input: CheckInput) => boolean;
   /** Findings of other checks whose acceptance covers its PromQL, also that of release 0.6. Default: `firesFor`. */
   readonly reports?: SelectFindings;
   /**

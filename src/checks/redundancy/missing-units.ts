@@ -5,7 +5,7 @@ import type { RedundancyRow, ServiceRow } from '../../model/services/rows.ts';
 import { toleratedFailures } from '../../model/services/rows.ts';
 import type { Component } from '../../model/services/service.ts';
 import { partOf, thingOf } from '../../model/things.ts';
-import type { Find } from '../check.ts';
+import type { CheckInput, Find } from '../check.ts';
 import type { SelectFindings } from '../definition.ts';
 import { withLabels } from '../definition.ts';
 import type { NamedFault } from '../finding.ts';
@@ -144,6 +144,11 @@ export const withoutSpareUnit: SelectFindings = (findings, input) => {
     ...faultsOfUnits(findings, { ...input, rows }),
   ];
 };
+
+/** Whether a service with several units has no row, such as a quorum while its members can't be listed. */
+export const isUncounted = ({ name = '', part }: Labels, { services }: CheckInput): boolean =>
+  services.all.some((one) => one.of.component === part && (one.name ?? '') === name && one.units.length > 1) &&
+  !services.rows.some((row) => row.component === part && (row.name ?? '') === name);
 
 interface Group {
   readonly rows: ServiceRow[];

@@ -1,7 +1,7 @@
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
 import { afterAChange, onlyFor } from '../settling.ts';
 import { cluster, template } from '../template.ts';
-import { belowMinimum, faultsOfUnits, findMissingUnits, withoutSpareUnit } from './missing-units.ts';
+import { belowMinimum, faultsOfUnits, findMissingUnits, isUncounted, withoutSpareUnit } from './missing-units.ts';
 
 const afterAMove = onlyFor(
   ([component]) => component === 'ovn_gateway' || component === 'anycast_origin',
@@ -59,6 +59,7 @@ const redundancyExhausted = defineFault({
     reports: faultsOfUnits,
     isAboutReach: true,
     firesFor: withoutSpareUnit,
+    lacksInput: isUncounted,
     summary: template`The next failure of {{ $labels.part }}{{ with $labels.name }} {{ range printf "topk(1, ovn_network_info{${cluster}=%q, network=%q, project!=''})" $labels.${cluster} . | query }}{{ .Labels.project }}/{{ .Labels.lxd_network }}{{ else }}{{ . }}{{ end }}{{ end }} is an outage`,
     description: template`
       The component {{ $labels.part }}{{ with $labels.name }}

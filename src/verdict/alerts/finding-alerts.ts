@@ -76,7 +76,7 @@ export class FindingAlerts {
   }
 
   /** The series whose targets a reload reads anew, or that were selected by facts which a failed read lacks. */
-  #listUnrefuted(findings: readonly DatedFinding[], { limits }: CheckInput): ReadonlyMap<string, FindingSeries> {
+  #listUnrefuted(findings: readonly DatedFinding[], input: CheckInput): ReadonlyMap<string, FindingSeries> {
     const isOld = ({ isPending, oldEvidence }: DatedFinding) => isPending || oldEvidence?.isExpired === false;
     const open = new Map(
       findings.filter((one) => (isOld(one) || isFault(one)) && !mutedUntilOf(one)).map((one) => [one.key, one]),
@@ -84,8 +84,9 @@ export class FindingAlerts {
     const kept = new Map<string, FindingSeries>();
     for (const [key, series] of this.#series) {
       const own = series.findings.flatMap((finding) => open.get(finding.key) ?? []);
-      if (own.length === series.findings.length && own.some(isOld) && !limits.isOff(series.fault.name))
-        kept.set(key, { ...series, findings: own });
+      const { alert, name } = series.fault;
+      if (own.length < series.findings.length || input.limits.isOff(name)) continue;
+      if (own.some(isOld) || alert.lacksInput?.(series.labels, input)) kept.set(key, { ...series, findings: own });
     }
     return kept;
   }

@@ -17,10 +17,6 @@ const exceptions: readonly RegExp[] = [
   /^GET \/1\.0\/resources .*: rackwatch_cable_fault\{.*member="orilla".*fault="one_end_down"\} is missing/,
   // Without the bonds of the server, the switch reports its bundle, whose only port with a link has left it.
   /^GET \/(1\.0\S*)? .*: RedundancyExhausted has begun for redundancy.bond_leg.sw01 Po1 \(lasting\)/,
-  // Only a current list of members proves the quorum. The alert of the lost member notifies in place of this one.
-  /^GET \/1\.0(\/cluster\/members)? .*: rackwatch_alert\{alert="RedundancyExhausted".*part="lxd_voter"\} is missing \(brief\)/,
-  // OVN is not read during a case of LXD, and this one outlasts the 15 minutes in which starts are counted.
-  /^GET \/ fails: .*OvnNorthdCrashing/,
   // PrefixUnreachable is aggregated over the routers, so the others keep its alert.
   /^\S+ \/1\.0\/(instances|operations)\/.*: rackwatch_route_received\{router="frr3".* is missing/,
   // A server that is no longer known to be powered off is still offline.

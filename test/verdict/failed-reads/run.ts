@@ -25,7 +25,8 @@ export class Run {
     const requests = interceptRequests();
     const keysOf = (name: string) => ({ stale_after: name === source ? '3m' : '100h' });
     const demo = await watchDemo({ only, keysOf, minAge: '60s', writesStateFile: true });
-    return new Run(demo, requests, only ? [source] : [source, 'probes']);
+    // Without OVN, a long case would outlast the 15 minutes in which the starts of ovn-northd are counted.
+    return new Run(demo, requests, only ? [source] : [source, 'probes', 'ovn']);
   }
 
   private constructor(demo: WatchedDemo, requests: Requests, active: readonly string[]) {
