@@ -267,3 +267,6 @@ export function enumerate(names: readonly string[], max = 3): string {
   const items = omitted > 0 ? [...names.slice(0, max), `${omitted} more`] : names;
   return items.length < 2 ? (items[0] ?? '') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
 }
+
+/** For an action that the messages of alerts must have too, which only show the hint. A card shows it once. */
+export const actionWithHint = (text: string): Pick<Fault, 'action' | 'hint'> => ({ action: text, hint: text });

@@ -18,11 +18,13 @@ export const needsAction = (incident: { readonly cause: DatedFinding; readonly i
 
 export function adviceOf(causes: Story['causes'], hint?: string): Advice {
   const [first] = causes;
-  // Such a hint is the same action, with the cable or the options that it needs.
-  if (hint && /^(Check|Run|For notifications,) /.test(hint)) return { action: hint, commands: [], hint: undefined };
+  const isHintAction = first.action !== undefined && first.action === first.hint;
+  // Such an action names the cable or the options of one finding, so it only fits if the incident has that hint.
+  if (isHintAction && hint && hint === first.hint) return { action: hint, commands: [], hint: undefined };
+  const ownAction = isHintAction ? undefined : first.action;
   // The action of a check would repair a fault that it has not seen.
   const isUnread = first.state === 'unknown' && !['target', 'server'].includes(first.subject.kind);
-  const action = isUnread ? undefined : (first.action ?? fillIn('action', causes));
+  const action = isUnread ? undefined : (ownAction ?? fillIn('action', causes));
   if (!action) return { action: 'Find out with rackwatch doctor why data are missing', commands: [], hint };
   return { action, commands: [...new Set(causes.flatMap(({ command }) => command ?? []))], hint };
 }

@@ -1,6 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
-import { cableHint, describeLostCables } from '../../model/cables/hint.ts';
+import { describeLostCables } from '../../model/cables/describe.ts';
 import { findCables } from '../../model/cables.ts';
 import { networksByName } from '../../model/index-of-networks.ts';
 import { linksAndBonds } from '../../model/links.ts';
@@ -21,6 +21,7 @@ import {
 import type { Fault } from '../finding.ts';
 import { afterAChange } from '../settling.ts';
 import { delay, template } from '../template.ts';
+import { cableAction } from './cable-action.ts';
 
 const linksByMember = oncePerView((facts) => groupBy(linksAndBonds(facts), ({ member }) => member));
 
@@ -68,7 +69,7 @@ const findLinks = (
         member,
         dependsOn,
         possibleCauses,
-        ...cableHint(describeLostCables(facts, link)),
+        ...cableAction(describeLostCables(facts, link)),
         ...describe(link),
       };
     });

@@ -8,7 +8,7 @@ import { ovnFacts, type TunnelFacts } from '../../sources/ovn/facts.ts';
 import { withSeveralServers } from '../applies.ts';
 import { type CheckInput, type Find, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
-import { enumerate, type Fault } from '../finding.ts';
+import { actionWithHint, enumerate, type Fault } from '../finding.ts';
 import { flappingCheck } from '../flapping.ts';
 import { amountLimit } from '../limit.ts';
 import { afterAChange } from '../settling.ts';
@@ -83,7 +83,7 @@ function describeTunnel(facts: CheckInput['facts'], tunnel: TunnelFacts, end: Co
     ...fault,
     member: end.member,
     text: `${end.member} has lost its tunnels to ${enumerate(end.peers)}`,
-    hint: `Check Open vSwitch on ${end.member}, and the link that carries its tunnels`,
+    ...actionWithHint(`Check Open vSwitch on ${end.member}, and the link that carries its tunnels`),
     possibleCauses: [],
   };
 }

@@ -1,5 +1,5 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { cableHint, describeCable } from '../../model/cables/hint.ts';
+import { describeCable } from '../../model/cables/describe.ts';
 import { type Cable, findCables } from '../../model/cables.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
 import { linkedPorts } from '../../model/services/switches.ts';
@@ -12,6 +12,7 @@ import type { Fault } from '../finding.ts';
 import { countLimit, inWords } from '../limit.ts';
 import { heldAs } from '../recordings.ts';
 import { promql, template } from '../template.ts';
+import { cableAction } from './cable-action.ts';
 import { absenceFromStack } from './stacks.ts';
 
 export const identifyPort = (target: string, ifName: string) => ({
@@ -70,7 +71,7 @@ function causesOfPortFault(
   facts: FactsView,
   target: string,
   ifName: string,
-): Pick<Fault, 'dependsOn' | 'possibleCauses' | 'hint'> {
+): Pick<Fault, 'dependsOn' | 'possibleCauses' | 'action' | 'hint'> {
   const port = portThing(target, ifName).id;
   const cable = cablesByPort(facts).get(port);
   // Gi2/0/1 is a port of the second switch of a stack.
@@ -78,7 +79,7 @@ function causesOfPortFault(
   if (!cable) return { dependsOn: ofStack, possibleCauses: [port] };
   const { bond, device, member } = cable;
   return {
-    ...cableHint([describeCable(cable)]),
+    ...cableAction([describeCable(cable)]),
     dependsOn: [...ofStack, thingId('server', member)],
     possibleCauses: [port, linkThing({ member, device: bond ?? device }).id],
   };

@@ -2,35 +2,35 @@ import type { Delivery } from '../../model/delivery.ts';
 import { thingOf } from '../../model/things.ts';
 import type { CheckContext } from '../check.ts';
 import { defineFault } from '../definition.ts';
-import type { Fault } from '../finding.ts';
+import { actionWithHint, type Fault } from '../finding.ts';
 import { awaitedIf } from '../missing-input.ts';
 import { delay, template } from '../template.ts';
 
-const faultOf = (name: string, problem: string, hint: string): Fault => ({
+const faultOf = (name: string, problem: string, advice: Pick<Fault, 'action' | 'hint'>): Fault => ({
   state: 'degraded',
   thing: thingOf('program', name.toLowerCase()),
   name,
   text: `${problem}, so alerts reach nobody`,
-  hint,
+  ...advice,
 });
 
 export const notScraped = faultOf(
   'Prometheus',
   'Prometheus does not scrape rackwatch',
-  'For notifications, start Prometheus and check its page of targets. rackwatch configure shows how to set it up',
+  actionWithHint(
+    'For notifications, start Prometheus and check its page of targets. rackwatch configure shows how to set it up',
+  ),
 );
 
 const silent = faultOf(
   'Alertmanager',
   'Alertmanager does not answer',
-  'For notifications, start Alertmanager, or correct links.alertmanager',
+  actionWithHint('For notifications, start Alertmanager, or correct links.alertmanager'),
 );
 
-const noRules = faultOf(
-  'Alertmanager',
-  'Alertmanager does not get the alerts of rackwatch',
-  'It lacks the alert Watchdog. For notifications, check rule_files and alerting in prometheus.yml',
-);
+const noRules = faultOf('Alertmanager', 'Alertmanager does not get the alerts of rackwatch', {
+  hint: 'It lacks the alert Watchdog. For notifications, check rule_files and alerting in prometheus.yml',
+});
 
 const noReceiver: Fault = {
   ...noRules,

@@ -2,7 +2,7 @@ import { alertingPrograms } from '../../model/delivery.ts';
 import { thingOf } from '../../model/things.ts';
 import type { CheckContext } from '../check.ts';
 import { defineFault } from '../definition.ts';
-import type { Fault } from '../finding.ts';
+import { actionWithHint, type Fault } from '../finding.ts';
 import { awaitedIf } from '../missing-input.ts';
 import { delay, template } from '../template.ts';
 
@@ -17,7 +17,7 @@ function findOutdatedFiles({ runningFiles: files }: CheckContext): readonly Faul
       thing: thingOf('program', 'rackwatch', 'configuration'),
       name: 'configuration',
       text: `${names.join(' and ')} ${names.length > 1 ? 'run' : 'runs'} another configuration than rackwatch`,
-      hint: `Run "${files.command}". Until then, alerts can be missing, or go to an old receiver`,
+      ...actionWithHint(`Run "${files.command}". Until then, alerts can be missing, or go to an old receiver`),
       alertHint: '',
     },
   ];

@@ -7,7 +7,7 @@ import { instanceThing } from '../../model/things-of-facts.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import type { CheckInput, Find, WatchedTarget } from '../check.ts';
-import type { Fault, NamedFault } from '../finding.ts';
+import { actionWithHint, type Fault, type NamedFault } from '../finding.ts';
 import { awaitedIf } from '../missing-input.ts';
 import { newCertificateOf, refusesCluster } from './new-certificate.ts';
 import { overloadOf } from './overload.ts';
@@ -58,7 +58,7 @@ function describeProblem(watched: WatchedTarget, name: string): string {
 const describeLoginError = ({ loginError, source }: WatchedTarget): Partial<Fault> =>
   loginError === undefined
     ? {}
-    : { hint: `Check the credentials in sources.${source}, then reload rackwatch`, details: [loginError] };
+    : { ...actionWithHint(`Check the credentials in sources.${source}, then reload rackwatch`), details: [loginError] };
 
 function describeUnreachable(
   watched: WatchedTarget,

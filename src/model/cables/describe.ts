@@ -9,9 +9,6 @@ import { meshLinks } from '../mesh-links.ts';
 export const describeCable = ({ device, ifName, member, switch: name }: Cable): string =>
   `from ${device === '' ? member : `${device} of ${member}`} to ${ifName} of ${name}`;
 
-export const cableHint = (cables: readonly string[]): { readonly hint?: string } =>
-  cables.length === 0 ? {} : { hint: `Check the ${cables.length === 1 ? 'cable' : 'cables'} ${cables.join(', and ')}` };
-
 const downPortsOf = ({ ports }: LinkFacts): readonly string[] =>
   ports.flatMap(({ device, up }) => (up === false ? device : []));
 
