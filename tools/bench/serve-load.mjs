@@ -17,8 +17,8 @@ export const SCRAPES = scaled(4 * Number(process.env.BENCH_MINUTES ?? 4), 1);
 /**
  * Runs the programs side by side in real time. Each reads its own simulated cluster, is scraped every 15 s, and has one
  * viewer of the overview. Their scrapes are spread over the interval, so that they do not compete for the cores.
- * @param {Record<string, { command: string[], env?: object, size?: object }>} programs
- * `size` is that of its cluster.
+ * @param {Record<string, { command: string[], env?: object, size?: object, unknownSources?: string[] }>} programs
+ * `size` is the size of its cluster. An older release doesn't get the sources that it would reject.
  */
 export async function measureServers(programs) {
   const entries = Object.entries(programs);
@@ -39,10 +39,11 @@ export async function measureServers(programs) {
   }
 }
 
-export async function simulate({ size = {} }, stops) {
+export async function simulate({ size = {}, unknownSources = [] }, stops) {
   const rack = fork(join(import.meta.dirname, 'fleet-rack.mjs'), [JSON.stringify(size)]);
   stops.push(() => rack.disconnect());
   const [config] = await once(rack, 'message');
+  for (const name of unknownSources) delete config.sources[name];
   return config;
 }
 
