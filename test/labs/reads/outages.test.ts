@@ -148,12 +148,12 @@ test('an alert keeps its labels if the read of its samples fails', async () => {
   expect(await read('GET /1.0/metrics')).toContain(series);
 });
 
-test('the last voters have no message of their own, before and after a failed list of members', async () => {
+test("the last voters have no message of their own, and keep their series while the members can't be listed", async () => {
   const { play, read } = await watch('lxd', 'bmc');
   const explained = /^rackwatch_alert\{alert="RedundancyExhausted"(?=.*part="lxd_voter").*explained_by="\w/m;
   await read();
   play('member-dies');
   expect(await read(undefined, 5)).toMatch(explained);
-  await read('GET /1.0/cluster/members recursion=1');
+  expect(await read('GET /1.0/cluster/members recursion=1')).toMatch(explained);
   expect(await read()).toMatch(explained);
 });
