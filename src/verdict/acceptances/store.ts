@@ -47,9 +47,12 @@ export class AcceptanceStore {
     this.#unsaved = { entries, scopes: [...latestScopes(scopes).values()] };
     if (!this.#isWriter) return;
     this.failures.attempt('write the accepted findings', () => {
-      this.#refresh(stateFile);
-      writeLines(stateFile, this.#unsaved);
-      this.#unsaved = noLines;
+      // Most updates add nothing, and have just read the files.
+      if (entries.length + scopes.length > 0) {
+        this.#refresh(stateFile);
+        writeLines(stateFile, this.#unsaved);
+        this.#unsaved = noLines;
+      }
       compactIfDue(stateFile, this.#stored, nowMs);
     });
   }
