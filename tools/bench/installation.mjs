@@ -9,7 +9,7 @@ import { requireRelease, root } from './release.mjs';
 import { get, INTERVAL_MS, SCRAPES, serve, simulate, WARM_UP_SCRAPES } from './serve-load.mjs';
 import { programOfImage } from './shipped.mjs';
 
-const RELEASE = '31d271f';
+const RELEASE = '0985e58';
 const sizes = { 'reference cluster': {}, 'one server': { members: 1 } };
 
 export const needs = ['prometheus', 'alertmanager'];
@@ -33,9 +33,9 @@ function compare(report, name, current, released) {
   for (const [key, title] of Object.entries({ cpuMs: 'ms of CPU per interval', megabytes: 'MB of RSS' })) {
     const sum = ({ costs }) => costs.reduce((total, cost) => total + cost[key], 0);
     const list = ({ costs }) => costs.map((cost) => `${cost.program} ${cost[key].toFixed(0)}`).join(', ');
-    report(`${name}: ${title}`, sum(current) / sum(released), 'of 0.6.0', `${list(current)}; 0.6.0: ${list(released)}`);
+    report(`${name}: ${title}`, sum(current) / sum(released), 'of 0.7.0', `${list(current)}; 0.7.0: ${list(released)}`);
   }
-  report(`${name}: series in Prometheus`, current.series / released.series, 'of 0.6.0', String(current.series));
+  report(`${name}: series in Prometheus`, current.series / released.series, 'of 0.7.0', String(current.series));
 }
 
 async function install(build, size, stops) {

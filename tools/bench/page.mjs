@@ -7,6 +7,8 @@ import { scaled } from './short.mjs';
 const RELEASE = 'aac7411';
 const INSTANCES = scaled(3000, 63);
 const MAX_BYTES_PER_INSTANCE = 20_000;
+/** A server's page sums the graphs of its 1,000 instances, which takes half of its time. */
+const maxRatios = { '/servers/abydos': 2 };
 
 const paths = [
   ...['/', '/instances', '/instances?sort=-cpu', '/instances?q=web', '/instances/web/blog', '/servers/abydos'],
@@ -22,7 +24,7 @@ export async function run(report) {
   const { pages, recordMs, ringBytes, scrapeMs } = measure(root, INSTANCES, paths);
   for (const [path, ms] of Object.entries(pages)) {
     const name = `${path}, ${INSTANCES} instances`;
-    if (baseMs) report(name, ms / baseMs, 'of CPU', `${ms.toFixed(1)} ms`, 1);
+    if (baseMs) report(name, ms / baseMs, 'of CPU', `${ms.toFixed(1)} ms`, maxRatios[path] ?? 1);
     else report(name, ms, 'ms CPU');
   }
   report('ring buffers, per instance', ringBytes / INSTANCES, 'bytes', '', MAX_BYTES_PER_INSTANCE);
