@@ -40,7 +40,7 @@ export class AcceptanceStore {
     return toAcceptances({ entries: entries.map(migrate), scopes: scopes.map(migrate) });
   }
 
-  /** Adds lines, and removes obsolete ones from the files. */
+  /** Adds lines, and removes the obsolete ones that `read` has found from the files. */
   add(stateFile: string | undefined, lines: AcceptanceLines, nowMs: number): void {
     if (stateFile === undefined) return;
     const { entries, scopes } = concat(this.#unsaved, lines);

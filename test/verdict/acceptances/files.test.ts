@@ -66,11 +66,15 @@ test('removes expired and replaced lines when there are many', () => {
   const { store } = openStore();
   const expired = (count: number) => Array.from({ length: count }, (_, index) => entry(`old${index}`, 1));
   appendAcceptances(file, [entry('x', 500), entry('revoked'), entry('revoked', 0), { ...entry('x'), items: ['/'] }]);
+  const update = () => {
+    store.read(file);
+    store.add(file, none, 600);
+  };
   appendAcceptances(file, expired(100));
-  store.add(file, none, 600);
+  update();
   expect(linesOf(`${file}.accepted`)).toHaveLength(104);
   appendAcceptances(file, expired(100).toReversed());
-  store.add(file, none, 600);
+  update();
   expect([linesOf(`${file}.accepted`).length, linesOf(`${file}.accepted-scope`).length]).toEqual([1, 2]);
   expect([...store.read(file).values()]).toMatchObject([{ ...entry('x'), items: ['/'] }]);
 });
