@@ -11,7 +11,7 @@ const FIRST = [
     'incus/ordinary-work',
     'ordinary-work-read-only',
     'lxd/ordinary-work',
-    'packaging/upgrade-from-0.6',
+    'packaging/upgrade-package',
     'restarts/sample',
   ],
   ...['services/servers', 'first-steps/two-commands', 'alerts/disturbed-scrapes'],
