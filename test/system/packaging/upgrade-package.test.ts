@@ -81,7 +81,7 @@ async function expectOutageSent(site: Site, alertname: string): Promise<void> {
     expect.objectContaining({ status, labels: expect.objectContaining({ alertname: name, member: DEAD_MEMBER }) });
   for (const name of ['MemberOffline', 'Outage'])
     expect(site.listAlerts()).not.toContainEqual(ofOutage(name, 'resolved'));
-  const { plannedWork = [] } = await site.readVerdict();
+  const { plannedWork = [] } = await eventually(site.readVerdict, POLL_MS);
   const sent = JSON.stringify(site.listAlerts().map(({ labels }) => labels));
   for (const muted of [ACCEPTED, ...plannedWork.map(({ name }) => name)]) expect(sent).not.toContain(basename(muted));
   site.forgetMessages();
