@@ -18,6 +18,30 @@ export async function runWithTimeout<T>(
   return result;
 }
 
+/**
+ * Runs `work` with a signal that aborts when one of `signals` does. Use it instead of `AbortSignal.any` if one of them
+ * lives long, because Node 20 keeps an entry in that signal for every call.
+ */
+export async function runWithSignals<T>(
+  signals: readonly AbortSignal[],
+  work: (signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  const controller = new AbortController();
+  // Many listeners are intended; Node would warn of a leak.
+  setMaxListeners(0, ...signals);
+  const follow = () => {
+    const aborted = signals.find((signal) => signal.aborted);
+    if (aborted) controller.abort(aborted.reason);
+  };
+  follow();
+  for (const signal of signals) signal.addEventListener('abort', follow);
+  try {
+    return await work(controller.signal);
+  } finally {
+    for (const signal of signals) signal.removeEventListener('abort', follow);
+  }
+}
+
 function startTimeout(signal: AbortSignal, ms: number): { readonly signal: AbortSignal; clear?(): void } {
   if (signal.aborted) return { signal };
   const controller = new AbortController();

@@ -1,5 +1,6 @@
+import { getEventListeners } from 'node:events';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { runWithTimeout, withTimeout } from '../../src/protocols/with-timeout.ts';
+import { runWithSignals, runWithTimeout, withTimeout } from '../../src/protocols/with-timeout.ts';
 import { collectGarbage } from '../support/collect-garbage.ts';
 
 test('an unreferenced timeout fires after garbage collection', async () => {
@@ -33,4 +34,16 @@ test('work that has succeeded leaves no timer, and work that has failed is still
   const ofFailure = await runWithTimeout(signal, 50, (own) => Promise.reject(own)).catch((own: AbortSignal) => own);
   vi.advanceTimersByTime(50);
   expect(ofFailure.aborted).toBe(true);
+});
+
+test('work follows the first signal that aborts, and leaves no listener on the others', async () => {
+  const lasting = new AbortController();
+  const brief = new AbortController();
+  const reason = runWithSignals([lasting.signal, brief.signal], async (signal) => {
+    brief.abort('too late');
+    return signal.reason;
+  });
+  expect(await reason).toBe('too late');
+  expect(getEventListeners(lasting.signal, 'abort')).toEqual([]);
+  expect(await runWithSignals([lasting.signal, brief.signal], async (signal) => signal.reason)).toBe('too late');
 });

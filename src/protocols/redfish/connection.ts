@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import type { Clock } from '../../engine/clock.ts';
 import { codeOf, SourceError } from '../../engine/errors.ts';
 import { basic } from '../http/authorization.ts';
@@ -8,6 +7,7 @@ import { parseJson } from '../json.ts';
 import { LoginGuard } from '../login-guard.ts';
 import type { TlsOptions } from '../tls/connector.ts';
 import type { ServerCertificate } from '../tls/server-certificate.ts';
+import { runWithSignals } from '../with-timeout.ts';
 import { isResource, type Resource } from './resource.ts';
 
 export interface RedfishOptions extends TlsOptions {
@@ -71,10 +71,9 @@ export class RedfishConnection {
    * `unsupported`
    */
   get(path: string, signal: AbortSignal, { required = false } = {}): Promise<Resource | undefined> {
-    // Many listeners on one signal are intended; Node would warn of a leak.
-    setMaxListeners(0, signal);
-    const anySignal = AbortSignal.any([signal, this.#closed.signal]);
-    const resource = this.#lastRequest.then(() => this.#get(path, anySignal, required));
+    const resource = this.#lastRequest.then(() =>
+      runWithSignals([signal, this.#closed.signal], (either) => this.#get(path, either, required)),
+    );
     this.#lastRequest = resource.catch(() => {});
     return resource;
   }

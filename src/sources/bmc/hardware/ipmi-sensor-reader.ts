@@ -9,6 +9,7 @@ import type { Ask } from '../../../protocols/ipmi/sdr-repository.ts';
 import type { Sensor } from '../../../protocols/ipmi/sdr-sensor.ts';
 import type { SelEntry } from '../../../protocols/ipmi/sel.ts';
 import { readSensor, readThresholds, type SensorValue, type Thresholds } from '../../../protocols/ipmi/sensor-value.ts';
+import { runWithSignals } from '../../../protocols/with-timeout.ts';
 import { type SensorReport, type SensorScan, withUniqueNumbers } from './hardware.ts';
 import { toSensorReport } from './ipmi-sensor.ts';
 
@@ -120,7 +121,7 @@ export class IpmiSensorReader {
     const error = new SourceError('timeout', 'timed out while reading the sensors');
     const timer = setTimeout(() => timeout.abort(error), SCAN_TIMEOUT_MS).unref();
     try {
-      return await this.#scan(AbortSignal.any([this.#closed.signal, timeout.signal]));
+      return await runWithSignals([this.#closed.signal, timeout.signal], (signal) => this.#scan(signal));
     } finally {
       clearTimeout(timer);
     }
