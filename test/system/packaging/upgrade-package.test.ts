@@ -6,7 +6,7 @@ import { editFile } from '../../cli/configure/installation.ts';
 import { adapt, block } from '../../docs/recipes.ts';
 import { eventually } from '../../support/eventually.ts';
 import { describeLab } from '../../support/labs/lab.ts';
-import { installSite, type Site } from './notified-site.ts';
+import { type Site as InstalledSite, installSite } from './notified-site.ts';
 import { buildPackages, buildReleasedPackage } from './packages.ts';
 import { expectHistoryKept, read, readArchive, readHistory } from './upgrade.ts';
 
@@ -16,6 +16,9 @@ const [INSTALL = '', CONFIGURE = ''] = block('sh', /^sudo apt install \.\/rackwa
 const [REPLACE_FILE = '', APPLY = ''] = block('sh', /^sudo mv \S+alertmanager\.yml\.new /).split('\n');
 const WRITE_OLD_FILES = block('sh', /^dpkg-deb --extract rackwatch_0\.7/).trim();
 const [RESTART = '', DOWNGRADE = ''] = block('sh', /--allow-downgrades \.\/rackwatch_0\.7/).split('\n');
+
+/** `muted`: the instances that no message may ever name. */
+type Site = InstalledSite & { readonly muted: readonly string[] };
 
 interface Release {
   readonly version: string;
@@ -81,9 +84,8 @@ async function expectOutageSent(site: Site, alertname: string): Promise<void> {
     expect.objectContaining({ status, labels: expect.objectContaining({ alertname: name, member: DEAD_MEMBER }) });
   for (const name of ['MemberOffline', 'Outage'])
     expect(site.listAlerts()).not.toContainEqual(ofOutage(name, 'resolved'));
-  const { plannedWork = [] } = await eventually(site.readVerdict, POLL_MS);
   const sent = JSON.stringify(site.listAlerts().map(({ labels }) => labels));
-  for (const muted of [ACCEPTED, ...plannedWork.map(({ name }) => name)]) expect(sent).not.toContain(basename(muted));
+  for (const muted of site.muted) expect(sent).not.toContain(basename(muted));
   site.forgetMessages();
   await eventually(() => {
     expect(site.listAlerts()).toContainEqual(ofOutage(alertname, 'firing'));
@@ -191,7 +193,7 @@ describeLab(['monitoring host', 'debian package'], () => {
     async (release) => {
       const [old, { deb }] = await Promise.all([buildReleasedPackage(release.commit), buildPackages()]);
       const install = adapt(INSTALL, { 'rackwatch_0.8.*.deb': basename(deb) });
-      const site = await installSite(old, deb);
+      const site = { ...(await installSite(old, deb)), muted: release.hasOutages ? [ACCEPTED, PLANNED] : [ACCEPTED] };
       await runOldRelease(site, release);
       const oldFiles = await listChecksums(site);
       const oldMutes = release.hasOutages ? await readMutes(site) : undefined;
