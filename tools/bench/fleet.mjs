@@ -53,7 +53,7 @@ async function startRack(members) {
   );
   return {
     config: { insights: first.insights, sources },
-    changeMember: (action, member) => racks.forEach((rack) => void rack.process.send({ what: action, member })),
+    killMember: (member) => racks.forEach((rack) => void rack.process.send({ what: 'kill', member })),
     async stop() {
       for (const rack of racks) rack.process.disconnect();
       await Promise.all(racks.map((rack) => once(rack.process, 'exit')));
@@ -74,9 +74,18 @@ export async function readPage(members, useConfig) {
 
 async function measure(report, members) {
   const rack = await startRack(members);
-  const rackwatch = await serve(rack.config);
   const reportResult = (name, value, unit, note, atMost) =>
     report(`${members} members: ${name}`, value, unit, note, atMost);
+  try {
+    await measureHealthy(reportResult, rack, members);
+    await measureDeath(reportResult, rack, members);
+  } finally {
+    await rack.stop();
+  }
+}
+
+async function measureHealthy(reportResult, rack, members) {
+  const rackwatch = await serve(rack.config);
   try {
     const { cpuMs, seconds, text } = await readCompletePage(rackwatch);
     const count = text.match(/^[^#\n]/gm).length;
@@ -93,22 +102,23 @@ async function measure(report, members) {
       'MB RSS',
       `${((rackwatch.megabytes() * 1e6) / count).toFixed(0)} bytes a series`,
     );
-    await measureDeath(reportResult, rackwatch, rack);
     await measurePage(reportResult, rackwatch, count, scrapeMs);
   } finally {
     await rackwatch.stop();
-    await rack.stop();
   }
 }
 
 /** Scrapes until all collectors have succeeded. */
-async function readCompletePage(rackwatch) {
+async function readCompletePage(rackwatch, intervalMs = 0) {
   const startedAt = performance.now();
   for (;;) {
+    const next = delay(intervalMs);
     const text = (await rackwatch.read()).toString('latin1');
     const failed = text.match(/^rackwatch_collector_success\{.* 0$/gm) ?? [];
     const seconds = (performance.now() - startedAt) / 1000;
-    if (failed.length === 0) return { text, seconds, cpuMs: rackwatch.cpuMs() };
+    const cpuMs = rackwatch.cpuMs();
+    await next;
+    if (failed.length === 0) return { text, seconds, cpuMs };
     if (seconds > 600) throw new Error(`${failed.length} collectors fail: ${failed.slice(0, 5).join(' ')}`);
   }
 }
@@ -153,22 +163,32 @@ async function measurePage(reportResult, rackwatch, count, scrapeMs) {
   reportResult('a scrape, relative to the page of prom-client', scrapeMs / promClientMs, 'ratio');
 }
 
-/** Only the dead member may lack data, and others must not be delayed. */
-async function measureDeath(reportResult, rackwatch, rack) {
-  const member = 'orilla';
-  rack.changeMember('kill', member);
-  const waits = [];
-  for (let round = 0; round < 3; round++) {
-    await delay(MIN_AGE_MS);
-    const startedAt = performance.now();
-    await rackwatch.read();
-    waits.push((performance.now() - startedAt) / 1000);
+/**
+ * A dead member is silent until its reads time out, so this uses the shipped settings. For forty members, it uses
+ * those that docs/many-clusters.md recommends.
+ */
+async function measureDeath(reportResult, rack, members) {
+  const isLarge = members >= 40;
+  const intervalMs = scaled(isLarge ? 30_000 : 15_000, 1000);
+  const rackwatch = await serve(rack.config, { patient: false, timeoutSeconds: isLarge ? 25 : undefined });
+  try {
+    await readCompletePage(rackwatch, intervalMs);
+    rack.killMember('orilla');
+    const waits = [];
+    let page;
+    for (let round = 0; round < ROUNDS; round++) {
+      const next = delay(intervalMs);
+      const startedAt = performance.now();
+      page = await rackwatch.read();
+      waits.push((performance.now() - startedAt) / 1000);
+      await next;
+    }
+    const down = [...page.toString('latin1').matchAll(/^rackwatch_target_up\{.*target="([^"]*)".* 0$/gm)];
+    const note = `${waits.map((s) => s.toFixed(1)).join(' ')} s; without an answer: ${down.map(([, target]) => target).join(', ')}`;
+    reportResult('the slowest scrape after a member has died', Math.max(...waits), 's', note);
+  } finally {
+    await rackwatch.stop();
   }
-  const text = (await rackwatch.read()).toString('latin1');
-  const down = text.match(/^rackwatch_target_up\{.* 0$/gm) ?? [];
-  const note = `${waits.map((s) => s.toFixed(1)).join(' ')} s; without an answer: ${down.map((line) => /target="([^"]*)"/.exec(line)[1]).join(', ')}`;
-  reportResult('a scrape while one member is dead', median(waits), 's', note);
-  rack.changeMember('revive', member);
 }
 
 /** CPU time for rendering and sending as many series with prom-client. Another process fetches them. */
@@ -191,18 +211,23 @@ async function measurePromClient(count) {
 
 const MIN_AGE_MS = 1000;
 
-/** @param options `patient`: use long timeouts, so that a busy machine does not affect the results */
-export async function serve({ insights, sources }, { patient = true } = {}) {
+/**
+ * @param options `patient`: use long timeouts, so that a busy machine does not affect the results. Otherwise,
+ * `timeoutSeconds` replaces the shipped timeouts of the sources and the scrape.
+ */
+export async function serve({ insights, sources }, { patient = true, timeoutSeconds } = {}) {
   const home = mkdtempSync(join(tmpdir(), 'rackwatch-bench-fleet-'));
   const port = await freePort();
+  const scrapeSeconds = patient ? 600 : (timeoutSeconds ?? 10);
   const configure = (min_age) => {
-    const overrides = patient ? { timeout: '300s', stale_after: '1d', min_age } : {};
+    const timeout = timeoutSeconds ? { timeout: `${timeoutSeconds}s` } : {};
+    const overrides = patient ? { timeout: '300s', stale_after: '1d', min_age } : timeout;
     const patientSources = Object.fromEntries(
       Object.entries(sources).map(([name, source]) => [name, { ...source, ...overrides }]),
     );
     if (patient && patientSources.ovn) patientSources.ovn.answer_timeout = overrides.timeout;
     const config = {
-      ...{ listen: `127.0.0.1:${port}`, scrape_timeout: patient ? '600s' : '10s' },
+      ...{ listen: `127.0.0.1:${port}`, scrape_timeout: `${scrapeSeconds}s` },
       ...{ sources: patientSources, insights },
     };
     writeFileSync(join(home, 'rackwatch.yaml'), stringify(config, { aliasDuplicateObjects: false }));
@@ -234,7 +259,7 @@ export async function serve({ insights, sources }, { patient = true } = {}) {
     watchTurns: toggleWatch,
     longestTurnMs: toggleWatch,
     megabytes: () => megabytesOf(child.pid, 'VmHWM'),
-    read: (encoding = 'identity') => read(`http://127.0.0.1:${port}/metrics`, encoding, patient ? 600 : 10),
+    read: (encoding = 'identity') => read(`http://127.0.0.1:${port}/metrics`, encoding, scrapeSeconds),
     /** Uses existing snapshots from now on. */
     async keep() {
       configure('1h');
