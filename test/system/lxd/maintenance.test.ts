@@ -47,6 +47,17 @@ async function findOperation(description: string): Promise<RunningOperation | un
   return operations.running?.find((operation) => operation.description === description);
 }
 
+/**
+ * Delays the shutdown of a container until the returned function is called. On an idle machine, LXD otherwise moves it
+ * between two scrapes.
+ */
+async function holdShutdown(project: string, name: string): Promise<() => void> {
+  const { pid } = await ask<{ pid: number }>('m1', `/1.0/instances/${name}/state?project=${project}`);
+  expect(pid).toBeGreaterThan(1);
+  process.kill(pid, 'SIGSTOP');
+  return () => process.kill(pid, 'SIGCONT');
+}
+
 describeLab('lxd', () => {
   let rackwatch: Rackwatch;
   let initialPage: Page;
@@ -67,16 +78,24 @@ describeLab('lxd', () => {
     await stopCluster();
   });
 
-  /** Scrapes until the phase is `last`, and returns the phases of all pages. */
+  /**
+   * Scrapes until the phase is `lastPhase`, and returns the phases of all pages.
+   * @param onMove called when a page starts to show that instances are moving
+   */
   async function phasesUntil(
     lastPhase: string | undefined,
+    onMove: () => void,
     always: (page: Page) => void,
   ): Promise<(string | undefined)[]> {
     const phases: (string | undefined)[] = [];
     await watch(rackwatch, {
       what: `phase ${lastPhase}`,
       always: (page) => {
-        if (phases.at(-1) !== phaseOf(page) || phases.length === 0) phases.push(phaseOf(page));
+        const phase = phaseOf(page);
+        if (phases.at(-1) !== phase || phases.length === 0) {
+          phases.push(phase);
+          if (phase === 'evacuating' || phase === 'restoring') onMove();
+        }
         always(page);
       },
       done: (page) => phaseOf(page) === lastPhase && (lastPhase !== undefined || maintenanceOf(page) === 0),
@@ -98,6 +117,7 @@ describeLab('lxd', () => {
     'an evacuation is visible from the start, with its start time in LXD',
     async () => {
       await lxc('m1', 'config', 'set', 'a3', 'cluster.evacuate=stop');
+      const release = await holdShutdown('web', 'k3');
       await moveInstances('m3', 'evacuate');
       // LXD accepts the request, and starts a moment later.
       const operation = await until(() => findOperation('Evacuating cluster member'), {
@@ -107,7 +127,7 @@ describeLab('lxd', () => {
       startedAt = Date.parse(operation.created_at) / 1000;
       // A response of LXD is shared by all cycles within a second.
       await rackwatch.scrapeUntil('the evacuation is reported', (page) => maintenanceOf(page) === 1);
-      const phases = await phasesUntil('evacuated', (page) => {
+      const phases = await phasesUntil('evacuated', release, (page) => {
         expect(maintenanceOf(page)).toBe(1);
         expect(startOf(page)).toBeCloseTo(startedAt, 2);
         expect(reachableOf(page, 'm3')).toBe(1);
@@ -193,10 +213,11 @@ describeLab('lxd', () => {
   test(
     'a restore is visible until its end, and then everything is as before',
     async () => {
+      const release = await holdShutdown('web', 'k3');
       // Rejected until LXD has finished the previous operation.
       await until(() => moveInstances('m3', 'restore'), { what: 'LXD accepts the request to restore m3' });
       let isOver = false;
-      const phases = await phasesUntil(undefined, (page) => {
+      const phases = await phasesUntil(undefined, release, (page) => {
         if (isOver) expect(maintenanceOf(page)).toBe(0);
         isOver = maintenanceOf(page) === 0;
         if (!isOver) expect(startOf(page)).toBeCloseTo(startedAt, 2);
