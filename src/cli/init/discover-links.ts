@@ -1,8 +1,8 @@
 import { isIP } from 'node:net';
 import { stripBrackets } from '../../engine/brackets.ts';
 import type { ClusterMember, ServerInfo } from '../../protocols/lxd/api.ts';
-import type { Topology } from '../../protocols/lxd/cluster.ts';
 import { type Network, type NetworkState, networkNamesOf } from '../../protocols/lxd/network-api.ts';
+import type { Topology } from '../../protocols/lxd/topology.ts';
 import { isLoopback, splitAddress } from '../listen-address.ts';
 import type { Read } from './progress.ts';
 import type { Host } from './propose-links.ts';

@@ -1,15 +1,12 @@
-import { codeOf, type SourceError } from '../../engine/errors.ts';
 import { type ErrorTtl, Memo } from '../memo.ts';
 import { ConnectionGroup } from '../tls/connection-group.ts';
-import { faultOfValidity } from '../tls/identity.ts';
 import { CacheAges, maxAge } from './ages.ts';
-import { AnyServer, MEMBERS_URL } from './any-server.ts';
+import { AnyServer } from './any-server.ts';
 import {
   type ClusterMember,
   type Instance,
   type Operation,
   type Project,
-  type ServerInfo,
   type ServerName,
   type StoragePool,
   serverTitles,
@@ -25,31 +22,21 @@ import { InstanceReader } from './instance-reader.ts';
 import { isEvacuated, maintenanceOf, readUnlistedMaintenance } from './maintenance.ts';
 import { ManagedNetworks } from './managed-networks.ts';
 import type { LxdMember, MemberContext } from './member.ts';
-import { type ClusterOptions, decodeMembers, type MemberList, MemberSet, standaloneMember } from './member-set.ts';
+import { type ClusterOptions, MemberSet } from './member-set.ts';
 import { LxdServer } from './server.ts';
 import { ScheduleHistory } from './snapshot-schedule.ts';
 import { driverOf } from './storage-drivers.ts';
-import { canReadConfig, checkServerType, explainInvalidClient, explainUntrusted } from './trust.ts';
-
-const INFO_PATH = '/1.0';
-
-/** Members of the cluster; a standalone server is its only member. */
-export interface Topology extends MemberList {
-  readonly clustered: boolean;
-  readonly info: ServerInfo;
-}
+import { type Topology, TopologyReader } from './topology.ts';
 
 /** A cluster with the connections to all its members. */
 export class LxdCluster extends AnyServer implements MemberContext {
   readonly #options: ClusterOptions;
   readonly #members: MemberSet;
-  #info: ServerInfo | undefined;
+  readonly #topology: TopologyReader;
   #lastWarnings: readonly Warning[] = [];
   readonly #memo = new Memo();
   /** Configured type of server. */
   readonly server: ServerName;
-  clusterMetricsMember: string | undefined;
-  canListInstances = true;
   readonly journal = new Journal();
   readonly instances = new InstanceReader();
   readonly networks: ManagedNetworks = new ManagedNetworks(this, this.#memo);
@@ -68,6 +55,12 @@ export class LxdCluster extends AnyServer implements MemberContext {
     this.server = server;
     this.#options = options;
     this.#members = new MemberSet(this, serverOptions);
+    this.#topology = new TopologyReader(this, {
+      options,
+      members: this.#members,
+      memo: this.#memo,
+      preferredEndpoint: () => this.preferredEndpoint,
+    });
   }
 
   protected override get discoveredServers(): readonly LxdServer[] {
@@ -77,6 +70,14 @@ export class LxdCluster extends AnyServer implements MemberContext {
   /** The endpoints can include addresses on a private cluster network. */
   protected override get unreachedEndpoints(): readonly string[] {
     return this.members.filter(({ isForwarded }) => isForwarded).map(({ url }) => url);
+  }
+
+  get clusterMetricsMember(): string | undefined {
+    return this.#topology.firstOnlineMember;
+  }
+
+  get canListInstances(): boolean {
+    return this.#topology.isTrusted;
   }
 
   /** Client certificate in PEM. */
@@ -94,7 +95,7 @@ export class LxdCluster extends AnyServer implements MemberContext {
 
   /** Name of the product as reported by the server, or as configured before the first response. */
   get title(): string {
-    return this.#info?.environment?.server === 'incus' ? serverTitles.incus : serverTitles[this.server];
+    return this.#topology.info?.environment?.server === 'incus' ? serverTitles.incus : serverTitles[this.server];
   }
 
   /** Last known members. Empty before the first response, or without permission to list them. */
@@ -108,7 +109,7 @@ export class LxdCluster extends AnyServer implements MemberContext {
 
   /** Server information and members, read once per scrape. */
   topology(signal: AbortSignal): Promise<Topology> {
-    return this.#memo.read('topology', this.ages.scrape, () => this.#readTopology(signal));
+    return this.#memo.read('topology', this.ages.scrape, () => this.#topology.read(signal));
   }
 
   projects(signal: AbortSignal): Promise<readonly Project[]> {
@@ -126,16 +127,17 @@ export class LxdCluster extends AnyServer implements MemberContext {
   }
 
   isShared({ driver }: Pick<StoragePool, 'driver'>): boolean {
-    const drivers = this.#info?.environment?.storage_supported_drivers;
+    const drivers = this.#topology.info?.environment?.storage_supported_drivers;
     return drivers?.find(({ Name }) => Name === driver)?.Remote ?? driverOf({ driver }).isShared ?? false;
   }
 
   get isClustered(): boolean {
-    return this.#info?.environment?.server_clustered ?? false;
+    return this.#topology.isClustered;
   }
 
   get frozenRelease(): string | undefined {
-    return this.#info && releaseWithFrozenResources(this.#info);
+    const { info } = this.#topology;
+    return info && releaseWithFrozenResources(info);
   }
 
   hasWarning(type: string, member: string, project = ''): boolean {
@@ -144,7 +146,7 @@ export class LxdCluster extends AnyServer implements MemberContext {
   }
 
   hasExtension(extension: string): boolean {
-    return this.#info?.api_extensions.includes(extension) ?? false;
+    return this.#topology.info?.api_extensions.includes(extension) ?? false;
   }
 
   async expectsInstanceMetrics(member: string, signal: AbortSignal): Promise<boolean> {
@@ -243,64 +245,5 @@ export class LxdCluster extends AnyServer implements MemberContext {
     const paths = event.kind === 'lifecycle' && outdatedPaths(event);
     if (paths)
       for (const memo of [this.#memo, ...this.members.map((member) => member.memo)]) memo.forgetMatching(paths);
-  }
-
-  async #readTopology(signal: AbortSignal): Promise<Topology> {
-    const info = await this.#readInfo(signal);
-    const { environment } = info;
-    checkServerType(environment, this.#options.server);
-    this.#info = info;
-    const { architectures, server_clustered: clustered, server_name: name } = environment;
-    const list = clustered
-      ? await this.#listMembers(signal)
-      : { members: [standaloneMember(name, this.preferredEndpoint ?? '', architectures?.[0])] };
-    const { members } = list;
-    this.clusterMetricsMember = members.find(({ status }) => status === 'Online')?.server_name;
-    const hasLostName = this.members.some(({ name }) => members.every((member) => member.server_name !== name));
-    await this.#members.update(members, clustered, this.preferredEndpoint);
-    const hadAbsentMember = this.ages.hasAbsentMember;
-    this.ages.noteTopology(members, canReadConfig(info, this.preferredEndpoint));
-    // LXD sends no events for the instances of an offline or renamed member, so the cached list may be outdated.
-    if (hasLostName || hadAbsentMember || this.ages.hasAbsentMember) this.instances.invalidateList();
-    return { clustered, info, ...list };
-  }
-
-  /** Caches `/1.0` longer for a cluster, because there the request for the members already checks reachability. */
-  async #readInfo(signal: AbortSignal): Promise<ServerInfo> {
-    const maxAgeMs = this.isClustered ? this.ages.list : this.ages.scrape;
-    const info = await this.#memo.read(INFO_PATH, maxAgeMs, () => this.get<ServerInfo>(INFO_PATH, signal));
-    this.canListInstances = info.auth === 'trusted';
-    if (this.canListInstances) return info;
-    this.#memo.forget(INFO_PATH);
-    throw await this.#explainUntrusted(signal);
-  }
-
-  async #listMembers(signal: AbortSignal): Promise<MemberList> {
-    try {
-      return decodeMembers(await this.get(MEMBERS_URL, signal));
-    } catch (error) {
-      this.#memo.forget(INFO_PATH);
-      // Only `/1.0` shows whether the certificate is no longer trusted. If so, `#readInfo` throws a clearer error.
-      if (codeOf(error) === 'forbidden') await this.#readInfo(signal);
-      throw error;
-    }
-  }
-
-  /**
-   * Tests whether the client can at least read metrics. Such a client cannot list the members, so the configured
-   * endpoints, which match the server certificate, are used as members.
-   */
-  async #explainUntrusted(signal: AbortSignal): Promise<SourceError> {
-    const { endpoints, identity, metrics } = this.#options;
-    if (!identity || faultOfValidity(identity.certificate)) return explainInvalidClient(this.#options, this.server);
-    const canReadMetrics = await this.getText('/1.0/metrics', signal).then(
-      () => true,
-      () => false,
-    );
-    if (this.members.length === 0 && (canReadMetrics || metrics)) {
-      const members = endpoints.map((url) => standaloneMember(new URL(url).hostname, url));
-      await this.#members.update(members, false);
-    }
-    return explainUntrusted(identity, this.server, canReadMetrics);
   }
 }
