@@ -1,35 +1,21 @@
 import type { CheckInput } from '../checks/check.ts';
 import type { FindingId } from '../checks/finding.ts';
 import { findFaults } from '../checks/index.ts';
-import { SourceError } from '../engine/errors.ts';
-import { yieldIfNeeded } from '../engine/event-loop.ts';
-import { type FactsView, factsView, type InsightInput } from '../engine/insight.ts';
-import { merge } from '../engine/merge.ts';
+import { type FactsView, factsView } from '../engine/insight.ts';
 import type { Emit } from '../engine/metric.ts';
 import { exposedTexts } from '../engine/snapshot.ts';
 import type { TargetView } from '../engine/target.ts';
-import { type InsightResult, runInsight } from '../insights/run-insight.ts';
-import { survival } from '../insights/survival.ts';
+import type { InsightResult } from '../insights/run-insight.ts';
 import { withHangingStarts } from '../model/hanging-starts.ts';
-import { membersByName } from '../model/index-of-members.ts';
 import { lastingStore } from '../model/lasting/lasting.ts';
 import type { FailureImpact } from '../model/next-failure/next-failure.ts';
 import { withoutRequests } from '../model/routes.ts';
 import type { ServerMembers } from '../model/survival/server-members.ts';
-import { osdLosses } from '../model/survival/storage.ts';
-import { listLosses } from '../model/survival.ts';
 import { samplesOf } from '../usage/samples.ts';
 import type { AcceptanceLines } from './acceptances/files.ts';
 import { settle } from './acceptances/settle.ts';
 import { Alerts } from './alerts/alerts.ts';
-import {
-  configOf,
-  configsOf,
-  createCheckInput,
-  deriveRouteFaults,
-  deriveServices,
-  serverMembersOf,
-} from './check-input.ts';
+import { createCheckInput, deriveRouteFaults, deriveServices, serverMembersOf } from './check-input.ts';
 import { Continuity } from './continuity.ts';
 import { listUnread } from './evidence/after-restart.ts';
 import { EvidenceOfReads } from './evidence/evidence.ts';
@@ -43,14 +29,13 @@ import { StateFolder, type StateFolderOptions, type Stores } from './files/state
 import { migrateThings, migrationTo } from './migration.ts';
 import { unplanned } from './planned-work/apply.ts';
 import { listScopes } from './planned-work/work.ts';
-import { type Preflight, preparePreflight } from './preflight/preflight.ts';
+import type { Preflight } from './preflight/preflight.ts';
+import { askPreflight, deriveFailureImpact, type InsightFacts, runInsights } from './queries.ts';
 import { RebootAnswers } from './reboot-answers.ts';
 import { listRebootSigns } from './reboots.ts';
 import { type Evaluation, Records } from './records.ts';
 import type { AssessmentSettings } from './settings.ts';
 import { allFindingsOf, computeVerdict, findingsOf, type Verdict } from './verdict.ts';
-
-type InsightFacts = Pick<InsightInput, 'facts' | 'nowMs'>;
 
 /**
  * Combines the facts of all targets. It runs the insights, tracks which expected things are missing, and computes the
@@ -246,23 +231,14 @@ export class Assessment {
     return createCheckInput(this.#settings, views, { facts, nowMs, outdated, ...stored }, past);
   }
 
-  /**
-   * Whether a member can be rebooted now. The name is not case-sensitive.
-   * @throws SourceError if there is no such member
-   */
+  /** Whether a member can be rebooted now. */
   preflight(
     views: readonly TargetView[],
     nowMs: number,
     name: string,
     freshnessFailures?: ReadonlyMap<string, string>,
   ): Preflight {
-    const { input, verdict } = this.preview(views, nowMs);
-    const members = [...membersByName(input.facts).keys()];
-    const member =
-      members.find((known) => known === name) ?? members.find((known) => known.toLowerCase() === name.toLowerCase());
-    if (member === undefined && members.length > 0)
-      throw new SourceError('not_found', `there is no member ${name}; there are: ${members.join(', ')}`);
-    return preparePreflight(input, { verdict, freshnessFailures })(member ?? name);
+    return askPreflight(this.preview(views, nowMs), name, freshnessFailures);
   }
 
   /** The configured member of each OVN database server, by address. */
@@ -270,28 +246,12 @@ export class Assessment {
     return serverMembersOf(this.#settings.insights);
   }
 
-  /** The redundancy of the cluster, and the effects of losing each member and each OSD. */
-  failureImpact({ facts, nowMs }: InsightFacts): FailureImpact {
-    const { insights } = this.#settings;
-    const { rows, services } = deriveServices(insights, { facts, nowMs, hasSeen: this.#stores.expectations.hasSeen });
-    const config = configOf(insights, survival);
-    if (!config) return { rows, losses: [], osds: [] };
-    return {
-      rows,
-      losses: listLosses(facts, services, config.usable_ratio),
-      osds: osdLosses(facts, config.usable_ratio),
-    };
+  failureImpact(input: InsightFacts): FailureImpact {
+    return deriveFailureImpact(this.#settings.insights, input, this.#stores.expectations.hasSeen);
   }
 
-  /** Runs the insights. Yields after each one, so that a large cluster does not block the event loop. */
-  async deriveInsights({ input: { facts, nowMs }, verdict }: Evaluation): Promise<InsightResult[]> {
-    const input = { facts, nowMs, pathFaults: verdict.states.pathFaults, configs: configsOf(this.#settings.insights) };
-    const results: InsightResult[] = [];
-    for (const { config, insight } of this.#settings.insights) {
-      results.push(runInsight(insight, merge(input, { hasSeen: this.#stores.expectations.hasSeen, config })));
-      await yieldIfNeeded();
-    }
-    return results;
+  deriveInsights(evaluation: Evaluation): Promise<InsightResult[]> {
+    return runInsights(this.#settings.insights, evaluation, this.#stores.expectations.hasSeen);
   }
 
   emitExpectations(emit: Emit): void {
