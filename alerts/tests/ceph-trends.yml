@@ -2,6 +2,8 @@
 rule_files:
   - ../rules/ceph.yml
 evaluation_interval: 5m
+# promtool evaluates all groups at this interval, in random order. Prometheus 3 doesn't see a sample that is five minutes old.
+group_eval_order: [ceph-history, ceph]
 tests:
   - name: CephScrubDisabled
     interval: 5m
