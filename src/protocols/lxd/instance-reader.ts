@@ -119,7 +119,11 @@ export class InstanceReader {
     this.#allRequestedAt = now;
     try {
       const instances = await this.#list(api, { ...rest, signal: withTimeout(signal, timeoutMs) }, now);
-      for (const instance of instances) this.#store(instance, detailsOf(instance), now);
+      const unreadable = findUnreadable(instances);
+      for (const instance of instances)
+        if (unreadable.has(instance)) this.#changedKeys.add(keyOf(instance));
+        else this.#store(instance, detailsOf(instance), now);
+      if (unreadable.size > 0) await this.#list(api, { ...rest, signal, brief: true }, performance.now());
       this.#canReadAll = true;
     } catch {
       for (const key of changedKeys) this.#changedKeys.add(key);
@@ -224,7 +228,7 @@ export class InstanceReader {
 
   #isOutdated(instance: Instance, now: number): boolean {
     // The state of an instance on an offline member cannot be read.
-    if (instance.status === 'Error' && !instance.expanded_config) return false;
+    if (isPlaceholder(instance)) return false;
     const cached = this.#details.get(keyOf(instance));
     return (
       cached?.revision !== revisionOf(instance) ||
@@ -243,6 +247,20 @@ export class InstanceReader {
     this.#details.set(keyOf(instance), { revision, readAt: now, maxAgeMs, details });
     this.#rechecks.update(keyOf(instance), revision, withState, now);
   }
+}
+
+const isPlaceholder = ({ expanded_config, status }: Instance): boolean => status === 'Error' && !expanded_config;
+
+/**
+ * The list with states also has a placeholder if only the state of an instance is unreadable, as while a container stops.
+ * The brief list has its real status. Members that may not have answered are left out, because asking again can hang.
+ */
+function findUnreadable(instances: readonly Instance[]): ReadonlySet<Instance> {
+  const answered = new Set(instances.filter((one) => !isPlaceholder(one)).map(({ location }) => location));
+  // A standalone server reports the location "none".
+  return new Set(
+    instances.filter((one) => isPlaceholder(one) && (one.location === 'none' || answered.has(one.location))),
+  );
 }
 
 const revisionOf = ({ last_used_at, location, status }: Instance): string => `${status} ${location} ${last_used_at}`;

@@ -17,19 +17,22 @@ interface FakeInstance {
   isReady?: boolean;
   isBroken?: boolean;
   isUnreached?: boolean;
+  /** Incus 6.0 and 7.0 list such a container as a placeholder for about half a second, but only in the list with states. */
+  isStopping?: boolean;
 }
 
 /** Responds like LXD according to its API description: without states there are neither snapshots nor backups. */
-function startServer() {
+function startServer(location = 'm1') {
   const requests: string[] = [];
   const instances = new Map<string, FakeInstance>([['a', { startedAt: LONG_AGO }]]);
   const withoutState = (name: string) => {
     const { isUnreached, startedAt } = instances.get(name) as FakeInstance;
-    const common = { project: 'p', name, location: 'm1', last_used_at: startedAt };
+    const common = { project: 'p', name, location, last_used_at: startedAt };
     return isUnreached ? { ...common, status: 'Error' } : { ...common, status: 'Running', expanded_config: {} };
   };
   const withState = (name: string) => {
-    const { isBroken, isReady = true } = instances.get(name) as FakeInstance;
+    const { isBroken, isReady = true, isStopping } = instances.get(name) as FakeInstance;
+    if (isStopping) return { project: 'p', name, location, last_used_at: '0001-01-01T00:00:00Z', status: 'Error' };
     if (isBroken) throw new SourceError('unavailable', `no state of ${name}`);
     const state = { processes: 1, network: { eth0: { addresses: isReady ? addresses : [] } } };
     return { ...withoutState(name), state, snapshots: [{}], backups: [{}] };
@@ -168,6 +171,25 @@ test('an unreadable state that breaks the list of all states only affects its ow
   const server = startServer();
   server.instances.set('b', { startedAt: LONG_AGO, isBroken: true });
   expect(await readAll(server, 3)).toEqual(['states list a? b?', 'a b b? b!', 'b? b!']);
+});
+
+test.each([
+  ['a standalone server', 'none', []],
+  ['a member with other instances', 'm1', ['b']],
+])('a container that stops on %s while all states are read keeps its status', async (_, location, others) => {
+  const { read, reader, start } = startServer(location);
+  for (const name of others) start(name);
+  start('a', { isStopping: true });
+  expect(await read()).toBe('states list a?');
+  expect(reader.listed[0]).toMatchObject({ name: 'a', status: 'Running' });
+  start('a', { startedAt: reader.listed[0]?.last_used_at ?? '' });
+  expect(await readAll({ read }, 2)).toEqual(['a', '']);
+});
+
+test('a member that has not answered is not asked twice in one read', async () => {
+  const { read, start } = startServer();
+  start('a', { isUnreached: true });
+  expect(await read()).toBe('states');
 });
 
 test('states do not get older than usual if the list of all states fails', async () => {
