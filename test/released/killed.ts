@@ -1,6 +1,7 @@
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import type { DemoInstance } from '../../src/demo/rack.ts';
 import { HOUR_MS, MINUTE_MS } from '../../src/engine/units.ts';
 import type { PreflightResponse } from '../../src/http/responses/preflight.ts';
 import type { VerdictResponse } from '../../src/http/responses/verdict.ts';
@@ -14,13 +15,22 @@ export const CRASHED_INSTANCE = 'games/factorio';
 export const WITHOUT_ADDRESS = ['lab/sandbox', 'lab/fuzz'] as const;
 const PAUSED_INSTANCE = 'lab/old';
 
+/**
+ * The demo has no fault for a lost address. This value hides the IPv4 address in the state of the interface. The
+ * device's `ipv4.address` stays, because a changed setting is not a loss.
+ */
+const lostIpv4Of = ({ ipv4, ipv6 }: DemoInstance) => ({
+  toString: () => ipv4,
+  toJSON: (field: string) => (field === 'address' ? ipv6 : ipv4),
+});
+
 /** @param wait advances the clock, with or without reads */
 async function causeFaults({ instance, state }: Site, wait: (minutes: number) => unknown): Promise<void> {
   await wait(6);
-  // The demo has no fault for a lost address. The restart makes rackwatch read the changed one.
+  // The restart makes rackwatch read the changed addresses.
   // After a requested stop, 0.7.0 would no longer expect the address.
   for (const one of WITHOUT_ADDRESS.map(instance))
-    state.stop(Object.assign(one, { ipv4: one.ipv6 }), { hasCrashed: true });
+    state.stop(Object.assign(one, { ipv4: lostIpv4Of(one) }), { hasCrashed: true });
   await wait(1);
   for (const one of WITHOUT_ADDRESS.map(instance)) state.start(one);
   state.stop(instance(CRASHED_INSTANCE), { hasCrashed: true });

@@ -31,7 +31,10 @@ export async function interruptEnrolment(load: Load, destination: string): Promi
   const endpoint = `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const folder = temporaryFolder();
   try {
-    await rejects(enrol({ text: 'hunter2', fingerprint }, [endpoint], folder), /did not answer the token/);
+    await rejects(
+      enrol({ text: 'hunter2', fingerprint }, [endpoint], folder),
+      /did not respond when init sent the token/,
+    );
     const pending = JSON.parse(readFileSync(join(folder, '.pending-key.json'), 'utf8'));
     setPendingKey(destination, { ...pending, identity: { ...pending.identity, key: 'not recorded' } });
   } finally {

@@ -13,6 +13,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { parse, stringify } from 'yaml';
+import { recordAcceptedOutage } from './accepted-outage.ts';
 import { buildCommit } from './build-commit.ts';
 import { formatKeys, listKeys } from './config-keys.ts';
 import { withRack } from './installation.ts';
@@ -145,6 +146,12 @@ async function writeKilled(): Promise<void> {
   write('killed/responses.json', `${JSON.stringify(responses, null, 1)}\n`);
 }
 
+/** Writes the state folder of a process that stops while an accepted outage recovers, and its last responses. */
+async function writeAcceptedOutage(): Promise<void> {
+  const responses = await recordAcceptedOutage(tree, join(folder, 'accepted-outage/state'));
+  write('accepted-outage/responses.json', `${JSON.stringify(responses, null, 1)}\n`);
+}
+
 /** `ENTRY NAME` of each value that the package exports. */
 async function listExports(): Promise<string[]> {
   const entries = Object.entries<{ readonly default: string }>(JSON.parse(read('package.json')).exports);
@@ -173,6 +180,7 @@ try {
   write('reboot.jsonl', interruptions.map((state) => `${JSON.stringify(state)}\n`).join(''));
   await writeWeek();
   await writeKilled();
+  await writeAcceptedOutage();
   await writeSituations();
   // The state files name the sockets of the demo.
   replacePaths(folder, { [`${tmpdir()}/`]: '/run/' });

@@ -30,8 +30,9 @@ function thingsIn(file: string): Record<string, Pick<Thing, 'sinceMs'>> {
   const entries = (readJson(file).things as readonly Thing[]).map(({ kind, name, source, target, ...thing }) => {
     // Old names of virtual addresses contain their interface, which is not part of their identity.
     let id = kind === 'vrrp_address' ? name.replace(/%.*/, '') : name;
-    // Each demo has its sockets in a new folder.
+    // Each demo has its sockets in a new folder, and its members on new ports.
     if (kind === 'answered_socket') id = basename(name);
+    if (kind === 'answered_address') id = new URL(name).hostname;
     return [[source, target, kind, id].join(' '), { sinceMs: thing.sinceMs, missingSinceMs: thing.missingSinceMs }];
   });
   return Object.fromEntries(entries);
