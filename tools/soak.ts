@@ -2,17 +2,17 @@
  * `npm run soak -- [MINUTES]`: scrapes rackwatch continuously without caching, while all scenarios of the demo run one
  * after the other. Prints memory, open files, sockets and series every minute, and the equivalent hours of normal
  * scrapes. Exits with 1 if one of the four has grown between the second and the last fifth of the time, or if a scrape
- * failed. Takes 20 minutes by default.
+ * failed. Takes 20 minutes by default. rackwatch runs with the Node, the flags and the environment of the image.
  */
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
-import { NODE_FLAGS } from '../src/cli/configure/node-flags.ts';
 import { startDemoRack } from '../src/demo/index.ts';
 import { ScenarioRunner } from '../src/demo/scenario-runner.ts';
 import { scenarios } from '../src/demo/scenarios/index.ts';
 import { requireIsolation } from '../test/support/labs/isolation.ts';
 import { Page } from '../test/support/labs/page.ts';
 import { startRackwatch } from '../test/support/labs/rackwatch.ts';
+import { programOfImage } from './bench/shipped.mjs';
 
 requireIsolation('npm run soak');
 
@@ -59,7 +59,8 @@ const runner = new ScenarioRunner(rack.state);
 const sources = Object.fromEntries(
   Object.entries(rack.sources).map(([name, source]) => [name, { ...source, min_age: '0s' }]),
 );
-const app = await startRackwatch({ log: { level: 'warn' }, sources, insights: rack.insights }, undefined, NODE_FLAGS);
+const config = { log: { level: 'warn' }, sources, insights: rack.insights };
+const app = await startRackwatch(config, undefined, programOfImage());
 const measurements: Resources[] = [];
 /** All exposed series, which Prometheus would store. */
 const allSeries = new Set<string>();

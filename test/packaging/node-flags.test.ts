@@ -1,33 +1,59 @@
-import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { NODE_FLAGS } from '../../src/cli/configure/node-flags.ts';
+import { MALLOC_SETTING, NODE_FLAGS } from '../../src/cli/configure/node-flags.ts';
 import { temporaryFolder } from '../support/temporary.ts';
 import { dockerfile } from './image.ts';
 
-/** The flags with which the launcher starts this Node. Later ones override earlier ones. */
-function flagsOfLauncher(command: string, env = {}) {
+const root = fileURLToPath(new URL('../../', import.meta.url));
+const shippedVersion = readFileSync(`${root}.nvmrc`, 'utf8').trim();
+
+/** What the launcher of a package with this Node version passes to Node. Later flags override earlier ones. */
+function launch(command: string, env = {}, version = shippedVersion) {
   const folder = temporaryFolder();
-  for (const name of ['node', 'dist']) mkdirSync(join(folder, name));
-  cpSync(new URL('../../packaging/launcher.sh', import.meta.url), join(folder, 'bin/rackwatch'));
-  symlinkSync(process.execPath, join(folder, 'node/node'));
-  writeFileSync(join(folder, 'dist/main.js'), "console.log(process.env.NODE_OPTIONS ?? '', ...process.execArgv)");
-  return execFileSync('/bin/sh', [join(folder, 'bin/rackwatch'), command], { env, encoding: 'utf8' }).match(/\S+/g);
+  const [node, launcher] = [join(folder, 'node/node'), join(folder, 'bin/rackwatch')];
+  for (const name of ['node', 'bin']) mkdirSync(join(folder, name));
+  // The build takes the version from this address.
+  const script = `#!/bin/sh\n# https://nodejs.org/download/release/v${version}/\necho "$NODE_OPTIONS" "$@"; env\n`;
+  writeFileSync(node, script, { mode: 0o755 });
+  const build = ['-c', '. "$0"; print_launcher_for "$1"', `${root}packaging/lib.sh`, node];
+  writeFileSync(launcher, execFileSync('bash', build));
+  const output = execFileSync('/bin/sh', [launcher, command], { env, encoding: 'utf8' });
+  const [words = '', ...variables] = output.split('\n');
+  return { flags: words.split(' ').filter((word) => word.startsWith('--')), variables };
 }
 
-test('the packages, the image and the generated container start serve with the same flags, which Node accepts', () => {
-  expect(flagsOfLauncher('serve')).toEqual(NODE_FLAGS);
+test('the packages, the image and the generated container start serve with the same flags and allocator setting', () => {
+  expect(launch('serve')).toEqual({ flags: NODE_FLAGS, variables: expect.arrayContaining([MALLOC_SETTING]) });
   expect(
     dockerfile
       .match(/^(ENV NODE_OPTIONS|ENTRYPOINT).*/gm)
       ?.join(' ')
       .match(/--[\w=-]+/g),
   ).toEqual(NODE_FLAGS);
-  expect(flagsOfLauncher('status')).toBeNull();
+  expect(dockerfile).toContain(`\nENV ${MALLOC_SETTING}\n`);
 });
 
-test('the limit for many BMCs overrides that of the launcher', () => {
-  const own = '--max-semi-space-size=1';
-  expect(flagsOfLauncher('serve', { NODE_OPTIONS: own })?.findLast((flag) => flag.includes('semi-space'))).toBe(own);
+test('other commands get neither', () => {
+  expect(launch('status')).toEqual({ flags: [], variables: expect.not.arrayContaining([MALLOC_SETTING]) });
+});
+
+test.each(['20.20.2', '22.24.0'])('a package with Node %s, which has no Maglev, does not delay TurboFan', (version) => {
+  const expected = NODE_FLAGS.filter((flag) => !/maglev|turbofan/.test(flag));
+  expect(launch('serve', {}, version).flags).toEqual(expected);
+});
+
+test('this Node accepts the flags of a package that includes it', () => {
+  const { flags } = launch('serve', {}, process.versions.node);
+  const result = spawnSync(process.execPath, [...flags, '--eval', '0'], { encoding: 'utf8' });
+  expect(result).toMatchObject({ status: 0, stderr: '' });
+});
+
+test('the settings of a site override those of the launcher', () => {
+  const smallerLimit = '--max-semi-space-size=1';
+  const { flags, variables } = launch('serve', { NODE_OPTIONS: smallerLimit, MALLOC_ARENA_MAX: '2' });
+  expect(flags.findLast((flag) => flag.includes('semi-space'))).toBe(smallerLimit);
+  expect(variables).toContain('MALLOC_ARENA_MAX=2');
 });

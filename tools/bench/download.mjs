@@ -1,6 +1,6 @@
 import { installNode, NODE_OF_RELEASE, nodeVersionOfImage } from './shipped.mjs';
 
-// `npm run bench` starts this file first, because the benchmarks have no network.
+// `npm run bench` and `npm run soak` start this file first, because they have no network later.
 for (const version of [nodeVersionOfImage(), NODE_OF_RELEASE]) {
   try {
     installNode(version);

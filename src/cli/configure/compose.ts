@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import type { Config } from '../../config/schema.ts';
 import { SERVICE_FOLDER } from '../default-config.ts';
 import { listMounts } from './mounts.ts';
-import { NODE_FLAGS } from './node-flags.ts';
+import { MALLOC_SETTING, NODE_FLAGS } from './node-flags.ts';
 import { packageFolder, readShipped, toYamlFile } from './shipped.ts';
 import type { Site } from './site.ts';
 import type { GeneratedFile } from './written-files.ts';
@@ -79,7 +79,7 @@ function rackwatchService({ config, file, site }: ComposeInput): object {
   const { groups, paths, stateFolder, variables } = listMounts(file);
   // The container has UTC, but messages and the weekly report need the time of this host.
   const { timeZone = 'UTC' } = new Intl.DateTimeFormat().resolvedOptions();
-  const environment = [...variables, `TZ=${timeZone}`];
+  const environment = [...variables, `TZ=${timeZone}`, MALLOC_SETTING];
   const configFile = join(SERVICE_FOLDER, file.slice(dirname(file).length));
   return {
     ...shippedService('rackwatch', config),

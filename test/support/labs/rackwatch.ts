@@ -47,8 +47,19 @@ export interface Rackwatch {
 }
 
 /** Command and arguments that run Node, in a network namespace if there is one. */
-export const inNamespace = (args: readonly string[], namespace?: string): [string, readonly string[]] =>
-  namespace === undefined ? [process.execPath, args] : ['ip', ['netns', 'exec', namespace, process.execPath, ...args]];
+export const inNamespace = (
+  args: readonly string[],
+  namespace?: string,
+  node = process.execPath,
+): [string, readonly string[]] =>
+  namespace === undefined ? [node, args] : ['ip', ['netns', 'exec', namespace, node, ...args]];
+
+interface NodeOptions {
+  /** The program. By default, the Node that runs the test. */
+  readonly node?: string;
+  readonly flags?: readonly string[];
+  readonly env?: Readonly<Record<string, string>>;
+}
 
 /** Forwards a port of 127.0.0.1 to the same port in a network namespace. */
 const forwardPort = (port: number, namespace: string): Running =>
@@ -64,7 +75,7 @@ const forwardPort = (port: number, namespace: string): Running =>
 export async function startRackwatch(
   initialConfig: object,
   namespace?: string,
-  flags: readonly string[] = [],
+  { env = {}, flags = [], node }: NodeOptions = {},
 ): Promise<Rackwatch> {
   const folder = mkdtempSync(join(tmpdir(), 'rackwatch-test-'));
   const file = join(folder, 'rackwatch.yaml');
@@ -77,7 +88,7 @@ export async function startRackwatch(
   const port = await freePort();
   const url = `http://127.0.0.1:${port}`;
   const args = [...flags, program, 'serve', '--config', file, '--listen', `127.0.0.1:${port}`];
-  const child = start('rackwatch', ...inNamespace(args, namespace));
+  const child = start('rackwatch', ...inNamespace(args, namespace, node), { env });
   if (namespace !== undefined) void child.ended.then(forwardPort(port, namespace).stop);
   await waitHealthy(url, child);
   return {

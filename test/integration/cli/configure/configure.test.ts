@@ -195,7 +195,7 @@ test('the container of rackwatch gets the state folder, and the files and variab
     { source: './state', target: '/etc/rackwatch/state', read_only: false },
     { source: '/run/lxd', target: '/run/lxd' },
   ]);
-  expect([environment, image]).toEqual([['BMC', expect.stringMatching(/^TZ=\w/)], NODE_IMAGE]);
+  expect([environment, image]).toEqual([['BMC', expect.stringMatching(/^TZ=\w/), 'MALLOC_ARENA_MAX=1'], NODE_IMAGE]);
   expect(readFileSync(new URL('../../../../Dockerfile', import.meta.url), 'utf8')).toContain(`FROM ${NODE_IMAGE}\n`);
 });
 

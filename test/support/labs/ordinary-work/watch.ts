@@ -30,7 +30,7 @@ export function install(flags: readonly string[], folder: string, { answers = []
   for (const key of ['certificate', 'key_file']) source[key] &&= join(folder, source[key]);
   config.expectations.state_file = join(folder, 'state.json');
   const nodeFlags = ['--import', `${clock}?skips=${join(folder, 'skips.json')}`];
-  return { output, serve: () => startRackwatch(config, namespace, nodeFlags) };
+  return { output, serve: () => startRackwatch(config, namespace, { flags: nodeFlags }) };
 }
 
 /** Scrapes in simulated time. */
