@@ -10,7 +10,7 @@ import { median } from './cost.mjs';
 import { cpuMsOf, megabytesOf } from './process.mjs';
 import { inRenders } from './prom-client.mjs';
 import { requireRelease } from './release.mjs';
-import { installNode, NODE_OF_RELEASE, programOfImage } from './shipped.mjs';
+import { installNode, memoryLimitOfService, NODE_OF_RELEASE, programOfImage } from './shipped.mjs';
 import { scaled } from './short.mjs';
 
 /**
@@ -41,7 +41,7 @@ export async function run(report) {
   await reportCpu('bmc: a sweep with open sessions, and its page', ours.laterSeconds);
   report('bmc: memory before the first sweep', ours.idle, 'MB RSS', JSON.stringify(environment()));
   report('bmc: memory after the sweeps', ours.megabytes, 'MB RSS', note);
-  report('bmc: peak memory', ours.peak, 'MB RSS', note);
+  report('bmc: peak memory', ours.peak, 'MB RSS', note, memoryLimitOfService());
   const released = { ...programOfImage(requireRelease(RELEASE)), node: installNode(NODE_OF_RELEASE), env: {} };
   const { failedAtFirst, peak } = await measureHealthy(released);
   report('  relative to the package of 0.4.0', ours.peak / peak, 'of RSS', `${peak.toFixed(0)} MB`);
@@ -90,7 +90,13 @@ async function measureMixed(report) {
     await interval;
     const lateCount = healthy.length - (await countSince(rackwatch, healthy, startedAt));
     report(`bmc: healthy BMCs not read within ${INTERVAL_S} s`, lateCount, 'BMCs', note, 0);
-    report('bmc: peak memory with the mixed fleet', rackwatch.megabytes('VmHWM'), 'MB RSS', note);
+    report(
+      'bmc: peak memory with the mixed fleet',
+      rackwatch.megabytes('VmHWM'),
+      'MB RSS',
+      note,
+      memoryLimitOfService(),
+    );
   } finally {
     await rackwatch.stop();
     report(

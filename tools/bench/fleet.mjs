@@ -10,7 +10,7 @@ import { stringify } from 'yaml';
 import { cpuMsFor, median } from './cost.mjs';
 import { cpuMsOf, freePort, megabytesOf } from './process.mjs';
 import { inRenders, registryOf } from './prom-client.mjs';
-import { programOfImage } from './shipped.mjs';
+import { memoryLimitOfService, programOfImage } from './shipped.mjs';
 import { scaled } from './short.mjs';
 
 /**
@@ -18,7 +18,7 @@ import { scaled } from './short.mjs';
  * time mostly depends on the machine and on the simulation, which uses three processes for all members.
  */
 
-const SIZES = (process.env.BENCH_MEMBERS ?? scaled('3,10,40', '3')).split(',').map(Number);
+const SIZES = (process.env.BENCH_MEMBERS ?? scaled('3,10,20,40', '3')).split(',').map(Number);
 const ROUNDS = scaled(5, 1);
 const file = (name) => join(import.meta.dirname, name);
 
@@ -101,6 +101,7 @@ async function measureHealthy(reportResult, rack, members) {
       rackwatch.megabytes(),
       'MB RSS',
       `${((rackwatch.megabytes() * 1e6) / count).toFixed(0)} bytes a series`,
+      memoryLimitOfService(),
     );
     await measurePage(reportResult, rackwatch, count, scrapeMs);
   } finally {
@@ -165,12 +166,12 @@ async function measurePage(reportResult, rackwatch, count, scrapeMs) {
 
 /**
  * A dead member is silent until its reads time out, so this uses the shipped settings. For forty members, it uses
- * those that docs/many-clusters.md recommends.
+ * those that docs/comparison.md recommends.
  */
 async function measureDeath(reportResult, rack, members) {
   const isLarge = members >= 40;
   const intervalMs = scaled(isLarge ? 30_000 : 15_000, 1000);
-  const rackwatch = await serve(rack.config, { patient: false, timeoutSeconds: isLarge ? 25 : undefined });
+  const rackwatch = await serve(rack.config, { patient: false, isLarge });
   try {
     await readCompletePage(rackwatch, intervalMs);
     rack.killMember('orilla');
@@ -186,6 +187,7 @@ async function measureDeath(reportResult, rack, members) {
     const down = [...page.toString('latin1').matchAll(/^rackwatch_target_up\{.*target="([^"]*)".* 0$/gm)];
     const note = `${waits.map((s) => s.toFixed(1)).join(' ')} s; without an answer: ${down.map(([, target]) => target).join(', ')}`;
     reportResult('the slowest scrape after a member has died', Math.max(...waits), 's', note);
+    reportResult('peak memory with a dead member', rackwatch.megabytes(), 'MB RSS', '', memoryLimitOfService());
   } finally {
     await rackwatch.stop();
   }
@@ -213,21 +215,21 @@ const MIN_AGE_MS = 1000;
 
 /**
  * @param options `patient`: use long timeouts, so that a busy machine does not affect the results. Otherwise,
- * `timeoutSeconds` replaces the shipped timeouts of the sources and the scrape.
+ * `isLarge` replaces the shipped timeouts and the interval with those for a large cluster.
  */
-export async function serve({ insights, sources }, { patient = true, timeoutSeconds } = {}) {
+export async function serve({ insights, sources }, { patient = true, isLarge = false } = {}) {
   const home = mkdtempSync(join(tmpdir(), 'rackwatch-bench-fleet-'));
   const port = await freePort();
-  const scrapeSeconds = patient ? 600 : (timeoutSeconds ?? 10);
+  const scrapeSeconds = patient ? 600 : isLarge ? 25 : 10;
   const configure = (min_age) => {
-    const timeout = timeoutSeconds ? { timeout: `${timeoutSeconds}s` } : {};
+    const timeout = isLarge ? { timeout: '20s' } : {};
     const overrides = patient ? { timeout: '300s', stale_after: '1d', min_age } : timeout;
     const patientSources = Object.fromEntries(
       Object.entries(sources).map(([name, source]) => [name, { ...source, ...overrides }]),
     );
     if (patient && patientSources.ovn) patientSources.ovn.answer_timeout = overrides.timeout;
     const config = {
-      ...{ listen: `127.0.0.1:${port}`, scrape_timeout: `${scrapeSeconds}s` },
+      ...{ listen: `127.0.0.1:${port}`, scrape_timeout: `${scrapeSeconds}s`, read_interval: isLarge ? '30s' : '15s' },
       ...{ sources: patientSources, insights },
     };
     writeFileSync(join(home, 'rackwatch.yaml'), stringify(config, { aliasDuplicateObjects: false }));

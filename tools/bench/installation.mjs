@@ -5,18 +5,17 @@ import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { median } from './cost.mjs';
 import { exactCpuMsOf, freePort, megabytesOf } from './process.mjs';
-import { requireRelease, root } from './release.mjs';
+import { LATEST_RELEASE, requireRelease, root } from './release.mjs';
 import { get, INTERVAL_MS, SCRAPES, serve, simulate, WARM_UP_SCRAPES } from './serve-load.mjs';
 import { programOfImage } from './shipped.mjs';
 
-const RELEASE = '0985e58';
 const sizes = { 'reference cluster': {}, 'one server': { members: 1 } };
 
 export const needs = ['prometheus', 'alertmanager'];
 
 /** Compares `serve`, Prometheus and Alertmanager, as `configure --for debian` sets them up, with those of the last release. */
 export async function run(report) {
-  const builds = [root, requireRelease(RELEASE)];
+  const builds = [root, requireRelease(LATEST_RELEASE.commit)];
   const [pairs, stops] = [[], []];
   try {
     for (const size of Object.values(sizes))
@@ -30,12 +29,18 @@ export async function run(report) {
 }
 
 function compare(report, name, current, released) {
+  const unit = `of ${LATEST_RELEASE.version}`;
   for (const [key, title] of Object.entries({ cpuMs: 'ms of CPU per interval', megabytes: 'MB of RSS' })) {
     const sum = ({ costs }) => costs.reduce((total, cost) => total + cost[key], 0);
     const list = ({ costs }) => costs.map((cost) => `${cost.program} ${cost[key].toFixed(0)}`).join(', ');
-    report(`${name}: ${title}`, sum(current) / sum(released), 'of 0.7.0', `${list(current)}; 0.7.0: ${list(released)}`);
+    report(
+      `${name}: ${title}`,
+      sum(current) / sum(released),
+      unit,
+      `${list(current)}; ${LATEST_RELEASE.version}: ${list(released)}`,
+    );
   }
-  report(`${name}: series in Prometheus`, current.series / released.series, 'of 0.7.0', String(current.series));
+  report(`${name}: series in Prometheus`, current.series / released.series, unit, String(current.series));
 }
 
 async function install(build, size, stops) {

@@ -5,6 +5,9 @@ import { labRoot } from './exporters.mjs';
 
 export const root = join(import.meta.dirname, '../..');
 
+/** The release that the benchmarks compare with. */
+export const LATEST_RELEASE = { version: '0.8.0', commit: '879977a' };
+
 /**
  * Builds a release once for each run, with the dependencies of this checkout. Returns its folder, or undefined if the history of the
  * checkout lacks it.

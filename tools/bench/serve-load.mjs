@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
 import { gunzipSync } from 'node:zlib';
 import { request } from 'undici';
@@ -11,14 +12,22 @@ import { exactCpuMsOf, freePort, megabytesOf } from './process.mjs';
 import { scaled } from './short.mjs';
 
 export const INTERVAL_MS = 15_000;
-export const WARM_UP_SCRAPES = scaled(8, 1);
-export const SCRAPES = scaled(4 * Number(process.env.BENCH_MINUTES ?? 4), 1);
+/** The measurement runs from minute 5 to minute 15, when V8 has compiled what it keeps. */
+export const WARM_UP_SCRAPES = scaled(20, 1);
+export const SCRAPES = scaled(4 * Number(process.env.BENCH_MINUTES ?? 10), 1);
+
+/** The last line that `--trace-opt` prints for a compilation. Maglev has no separate step "optimizing". */
+const COMPILED = {
+  turbofan: /^\[completed optimizing .*\(target TURBOFAN/,
+  maglev: /^\[completed compiling .*\(target MAGLEV/,
+};
 
 /**
  * Runs the programs side by side in real time. Each reads its own simulated cluster, is scraped every 15 s, and has one
  * viewer of the overview. Their scrapes are spread over the interval, so that they do not compete for the cores.
  * @param {Record<string, { command: string[], env?: object, size?: object, unknownSources?: string[] }>} programs
- * `size` is the size of its cluster. An older release doesn't get the sources that it would reject.
+ * `size` is the size of its cluster. An older release doesn't get the sources that it would reject. Compilations are
+ * only counted if the command has `--trace-opt`.
  */
 export async function measureServers(programs) {
   const entries = Object.entries(programs);
@@ -47,11 +56,13 @@ export async function simulate({ size = {}, unknownSources = [] }, stops) {
   return config;
 }
 
-async function watch({ pid, url }, viewer, startedAt) {
+async function watch({ compilations, pid, url }, viewer, startedAt) {
   const sizes = [];
-  let [cpuMs, views, text] = [0, 0];
+  const readCounters = () => ({ cpuMs: exactCpuMsOf(pid), views: viewer.views, ...compilations });
+  let before;
+  let text;
   for (let scrape = -WARM_UP_SCRAPES; scrape < SCRAPES; scrape++) {
-    if (scrape === 0) [cpuMs, views] = [exactCpuMsOf(pid), viewer.views];
+    if (scrape === 0) before = readCounters();
     text = await get(`${url}/metrics`);
     if (scrape >= 0) sizes.push(megabytesOf(pid, 'VmRSS'));
     await delay(Math.max(0, startedAt + (scrape + WARM_UP_SCRAPES + 1) * INTERVAL_MS - performance.now()));
@@ -59,10 +70,26 @@ async function watch({ pid, url }, viewer, startedAt) {
   const failed = text.match(/^rackwatch_collector_success\{.* 0$/gm);
   if (failed) throw new Error(`collectors fail: ${failed.join(' ')}`);
   if (viewer.error) throw viewer.error;
+  const after = readCounters();
+  const perScrape = (counter) => (after[counter] - before[counter]) / SCRAPES;
   return {
-    ...{ cpuMs: (exactCpuMsOf(pid) - cpuMs) / SCRAPES, views: viewer.views - views },
-    ...{ megabytes: median(sizes), peakMegabytes: megabytesOf(pid, 'VmHWM'), series: text.match(/^[^#\n]/gm).length },
+    cpuMs: perScrape('cpuMs'),
+    turbofan: perScrape('turbofan'),
+    maglev: perScrape('maglev'),
+    views: after.views - before.views,
+    megabytes: median(sizes),
+    peakMegabytes: megabytesOf(pid, 'VmHWM'),
+    series: text.match(/^[^#\n]/gm).length,
   };
+}
+
+/** Returns counters by compiler, which grow with the trace of V8. */
+function countCompilations(trace) {
+  const counts = { turbofan: 0, maglev: 0 };
+  createInterface(trace).on('line', (line) => {
+    for (const [compiler, pattern] of Object.entries(COMPILED)) if (pattern.test(line)) counts[compiler]++;
+  });
+  return counts;
 }
 
 /** Does what the script of the page does. */
@@ -91,9 +118,10 @@ export async function serve({ command: [program, ...args], env }, config, stops)
   const [file, listen] = [join(home, 'rackwatch.yaml'), `127.0.0.1:${await freePort()}`];
   writeFileSync(file, JSON.stringify({ ...config, listen, expectations: { state_file: join(home, 'state.json') } }));
   // Like a service, it does not inherit variables such as NODE_OPTIONS.
-  const options = { env: { PATH: process.env.PATH, ...env }, stdio: ['ignore', 'ignore', 'pipe'] };
+  const options = { env: { PATH: process.env.PATH, ...env }, stdio: ['ignore', 'pipe', 'pipe'] };
   const child = spawn(program, [...args, 'serve', '--config', file], options);
   const exited = once(child, 'exit');
+  const compilations = countCompilations(child.stdout);
   stops.push(async () => {
     child.kill();
     await exited;
@@ -102,5 +130,5 @@ export async function serve({ command: [program, ...args], env }, config, stops)
   const [firstLine] = await once(child.stderr, 'data');
   if (!String(firstLine).includes('"listening"')) throw new Error(`${program}: ${firstLine}`);
   child.stderr.resume();
-  return { pid: child.pid, url: `http://${listen}`, file };
+  return { pid: child.pid, url: `http://${listen}`, file, compilations };
 }

@@ -32,6 +32,12 @@ export function programOfImage(folder = root) {
   };
 }
 
+/** `MemoryMax` of the service in MB. The container of Compose has the same limit. */
+export function memoryLimitOfService() {
+  const unit = readFileSync(join(root, 'packaging/systemd/rackwatch.service'), 'utf8');
+  return (Number(/^MemoryMax=(\d+)G$/m.exec(unit)[1]) * 2 ** 30) / 1e6;
+}
+
 /** Builds and unpacks the tarball, from which the Debian package is made. Returns the path of its command. */
 export function installTarball(folder, node) {
   const options = { encoding: 'utf8', env: { ...process.env, GZIP_LEVEL: '1' } };
