@@ -36,12 +36,9 @@ export const failuresOf = (app: App): readonly string[] =>
     );
 
 /** Returns a page without failed collectors. The OVN databases may still be loading at the first scrape. */
-export const scrapeWithoutFailures = (
-  app: App,
-  scrape = async () => Buffer.concat(await app.scrape(app.deadline())).toString('utf8'),
-): Promise<string> =>
+export const scrapeWithoutFailures = (app: App): Promise<string> =>
   eventually(async () => {
-    const page = await scrape();
+    const page = Buffer.concat(await app.scrape(app.deadline())).toString('utf8');
     expect(failuresOf(app)).toEqual([]);
     return page;
   });

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { startDemoRack } from '../../src/demo/index.ts';
 import { factsView } from '../../src/engine/insight.ts';
 import { buildServer } from '../../src/http/server.ts';
@@ -6,7 +6,8 @@ import { listCopies } from '../../src/model/upkeep.ts';
 import { listVolumes } from '../../src/model/volumes.ts';
 import { sources } from '../../src/sources/index.ts';
 import { alerts, resolveRecordings } from '../alerts/shipped.ts';
-import { scrapeWithoutFailures, watch } from './watch.ts';
+import { finish, retry, startSimulatedTime, stopSimulatedTime } from '../support/scenarios/simulated-time.ts';
+import { failuresOf, watch } from './watch.ts';
 
 test('the rack has simulated targets for every source', async () => {
   const rack = await startDemoRack();
@@ -33,11 +34,20 @@ const countedByAlerts = alerts.flatMap(({ expr }) =>
 
 // This end-to-end test stays in `npm test`. The others are in test/integration.
 test('every collector of every source succeeds on the rack, and /metrics has their samples', async () => {
+  // Some protocols have fixed timeouts, such as 2 s for the control sockets, which a busy machine would exceed.
+  startSimulatedTime();
+  onTestFinished(stopSimulatedTime);
   const rack = await startDemoRack();
-  const app = watch(rack.sources, '5m');
+  const app = watch(rack.sources);
   const server = buildServer(app);
   try {
-    const page = await scrapeWithoutFailures(app, async () => (await server.inject('/metrics')).body);
+    const scrape = async () => (await finish(server.inject('/metrics'))).body;
+    // A scrape does not wait for BMCs and switches, or for the first copy of the OVN databases.
+    await retry(async () => {
+      await scrape();
+      expect(failuresOf(app)).toEqual([]);
+    });
+    const page = await scrape();
     const outcomes = page.split('\n').filter((line) => line.startsWith('rackwatch_collector_success{'));
     expect(outcomes.length).toBeGreaterThan(0);
     expect(outcomes.filter((line) => !line.endsWith(' 1'))).toEqual([]);
@@ -54,8 +64,8 @@ test('every collector of every source succeeds on the rack, and /metrics has the
     expect(countedByAlerts.filter((parts) => !isThere(parts))).toEqual([]);
     expect(page.match(/^lxd_link_up\{.*role="wan"\} 1$/gm)).toHaveLength(3);
   } finally {
-    await server.close();
-    await app.close();
-    await rack.close();
+    await finish(server.close());
+    await finish(app.close());
+    await finish(rack.close());
   }
 });

@@ -110,23 +110,16 @@ describe('an unreliable network', () => {
 
   test('a late response to the first RAKP 1 does not break the login', async () => {
     const { client, loopback } = start();
-    let delayed: Buffer | undefined;
+    const responses: Buffer[] = [];
     loopback.network = (datagram, direction) => {
-      if (direction === 'to-bmc' || datagram[5] !== 0x13 || delayed) return [datagram];
-      // The first response is late, and the BMC has already chosen another random number.
-      delayed = datagram;
-      return [];
+      if (direction === 'to-bmc' || datagram[5] !== 0x13) return [datagram];
+      responses.push(datagram);
+      if (responses.length === 1) return [];
+      // The first response arrives in place of the second, and the BMC has already chosen another random number.
+      return responses.length === 2 ? responses.slice(0, 1) : [datagram];
     };
-    const { network } = loopback;
-    loopback.network = (datagram, direction) => {
-      const arrived = network(datagram, direction);
-      return direction === 'to-client' && datagram[5] === 0x13 && delayed && arrived.length > 0 ? [delayed] : arrived;
-    };
-    const first = client.request(deviceId, deadline());
-    await expect.poll(() => client.statistics.retries).toBeGreaterThan(0);
-    await expect.poll(() => client.statistics.sent).toBeGreaterThan(4);
-    loopback.network = (datagram) => [datagram];
-    await first;
+    await client.request(deviceId, deadline());
+    expect(responses).toHaveLength(3);
     expect(client.statistics.sessions).toBe(1);
   });
 
