@@ -48,14 +48,14 @@ export const viewsOf = (observed: ObservedCluster, isPending = false): TargetVie
   );
 
 /** Returns a function that lets minutes or other steps pass, with a read of the cluster in each, and returns the last verdict. */
-export function watch(assessment = start(), stepMs = 60_000): (observed: ObservedCluster, minutes?: number) => Verdict {
+export function watch(assessment = start(), defaultStepMs = 60_000) {
   let nowMs = 0;
-  const read = (observed: ObservedCluster) => {
+  const read = (observed: ObservedCluster, stepMs: number) => {
     nowMs += stepMs;
     return assessment.update(viewsOf(structuredClone(observed)), nowMs).verdict;
   };
-  return (observed, minutes = 1) => {
-    for (let minute = 1; minute < minutes; minute++) read(observed);
-    return read(observed);
+  return (observed: ObservedCluster, steps = 1, stepMs = defaultStepMs): Verdict => {
+    for (let step = 1; step < steps; step++) read(observed, stepMs);
+    return read(observed, stepMs);
   };
 }

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { MINUTE_MS } from '../../src/engine/units.ts';
 import { findingsOf } from '../../src/verdict/verdict.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 import { disk, host } from '../sources/node/hosts.ts';
@@ -30,7 +31,8 @@ describe('the address of an instance', () => {
     pass(web(['10.0.0.1', '2001:db8::1']));
     pass(web([], { state: 'stopped', lastPowerRunning: false }));
     const lost = LOST.replace('Broken', 'Degraded');
-    expect([5, 3, 2 * 1440].map((minutes) => pass(web(['2001:db8::1']), minutes).sentence)).toEqual([WELL, lost, lost]);
+    expect([5, 3].map((minutes) => pass(web(['2001:db8::1']), minutes).sentence)).toEqual([WELL, lost]);
+    expect(pass(web(['2001:db8::1']), 2 * 24 * 4, 15 * MINUTE_MS).sentence).toBe(lost);
     expect(pass(web(['10.0.0.2', '2001:db8::1'])).sentence).toBe(WELL);
   });
 
