@@ -63,7 +63,7 @@ function countTests(modules: readonly TestModule[], otherFailures: number): stri
 /** The most expensive files come last, where the output ends. */
 function listCosts(modules: readonly TestModule[]): readonly string[] {
   const formatRow = (cells: readonly string[], name: string) =>
-    `${cells.map((cell) => cell.padStart(11)).join('')}  ${name}`;
+    `${cells.map((cell) => cell.padStart(15)).join('')}  ${name}`;
   const rows = modules
     .filter((module) => cpuSecondsOf(module) >= MIN_LISTED_CPU_SECONDS || secondsOf(module) >= MIN_LISTED_WALL_SECONDS)
     .sort((a, b) => cpuSecondsOf(a) - cpuSecondsOf(b))
