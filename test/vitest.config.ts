@@ -46,7 +46,7 @@ const unit = {
   env: { TMPDIR: process.env.RACKWATCH_TEST_FOLDER, npm_config_update_notifier: 'false' },
 };
 
-/** Expensive end-to-end tests that also need only Node. */
+/** Tests that also need only Node, but are too expensive for `npm test`. */
 const integration = { ...unit, name: 'integration', include: ['test/integration/**/*.test.ts'], exclude: [] };
 
 /** Each of these areas needs both cores for QEMU, and would delay other labs. */
@@ -78,7 +78,7 @@ const longReplays = {
   sequence: { groupOrder: 10 },
 };
 
-/** `.ci/run` sets the variable for a release, and if the area `reads` is named. */
+/** `.ci/run` sets the variable if the area `reads` is named. */
 const omittedReads = process.env.RACKWATCH_READS === 'all' ? [] : ['test/system/reads/rest/**'];
 
 /**

@@ -1,10 +1,12 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { appendFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { temporaryFolder } from '../../support/temporary.ts';
 
 export const root = fileURLToPath(new URL('../../..', import.meta.url));
+
+export const systemFolders = readdirSync(join(root, 'test/system'));
 
 /** npm logs its arguments, and runs $ACTION if they contain $TRIGGER. */
 const mocks = {
@@ -28,21 +30,31 @@ export function createCheckout() {
     git('commit', '--message=change');
   };
   /** @param action a shell command that replaces the calls of npm whose arguments contain `trigger` */
-  const release = (args: readonly string[] = [], trigger = '', action = '') => {
+  const run = (args: readonly string[], trigger = '', action = '') => {
     writeFileSync(join(home, 'calls'), '');
     const options = { cwd, env: { ...env, TRIGGER: trigger, ACTION: action }, encoding: 'utf8' } as const;
-    const { status, stderr, stdout } = spawnSync('bash', ['.ci/run', 'release', ...args], options);
+    const { status, stderr, stdout } = spawnSync('bash', ['.ci/run', ...args], options);
     const calls = readFileSync(join(home, 'calls'), 'utf8').split('\n').filter(Boolean);
     return { status, output: stdout + stderr, calls };
   };
+  const release = (args: readonly string[] = [], trigger = '', action = '') =>
+    run(['release', ...args], trigger, action);
   for (const [name, text] of Object.entries(mocks))
     writeFileSync(join(home, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
   writeFileSync(join(home, '.gitconfig'), '[user]\nname = test\nemail = test@example.org\n');
-  for (const file of ['.ci/run', '.ci/steps.sh', '.ci/release.sh', '.gitignore'])
+  for (const file of [
+    '.ci/run',
+    '.ci/steps.sh',
+    '.ci/release.sh',
+    '.ci/release-record.sh',
+    '.gitignore',
+    '.nvmrc',
+    'package.json',
+  ])
     cpSync(join(root, file), join(cwd, file));
   edit('.ci/only-loopback.sh', '#!/bin/sh\nexec "$@"\n');
-  edit('Dockerfile', 'FROM node:24-slim\n');
   git('init');
-  commit('test/support/labs/install.sh', 'test/system/ceph/a.test.ts', 'test/system/e2e/a.test.ts');
-  return { commit, edit, release };
+  edit('test/support/labs/install.sh', 'echo install.sh "$@" >>"$HOME/calls"\n');
+  commit('Dockerfile', ...systemFolders.map((folder) => `test/system/${folder}/a.test.ts`));
+  return { commit, edit, release, run };
 }
