@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # The areas that a release needs, and how they run.
-. .ci/release-record.sh
+. .ci/release-record.sh || exit 2
 
 # The folders of test/system that are an area of their own. `others` has the quick ones, and any new folder.
 large_folders=(incus lxd ceph ovn frr alerts packaging e2e reboot probes)
@@ -74,6 +74,7 @@ run_release() {
   require_clean_tree
   [ "$(git rev-parse --is-shallow-repository)" = false ] || refuse 'The upgrade tests need the git history. Run: git fetch --unshallow'
   mapfile -t left < <(list_left "$@" | awk '!seen[$0]++')
+  for area; do [[ " ${left[*]} " == *" $area "* ]] || echo "=== $area has already passed on this tree"; done
   if [ "${#left[@]}" -gt 0 ]; then
     echo "=== areas to run: ${left[*]}"
     mapfile -t folders < <(for area in "${left[@]}"; do folders_of "$area"; done)

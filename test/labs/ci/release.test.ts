@@ -99,6 +99,7 @@ describe('the printed results', () => {
   test.each<[string, (text: string) => string | Buffer]>([
     ['in a note', (text) => `# Release\n\n| other | table |\n\n${text}\nThe rest is next.`],
     ['quoted, and saved on Windows', (text) => `\ufeff${text.replaceAll(/^/gm, '> ').replaceAll('\n', '\r\n')}`],
+    ['wrapped in a mail', (text) => text.replaceAll(/^(.{40,72}) /gm, '> $1\n> ').replaceAll('  ', ' \u00a0')],
     ['as UTF-16', (text) => Buffer.from(`\ufeff${text}`, 'utf16le')],
     ['formatted again', (text) => text.replaceAll(/ +/g, ' ').replaceAll('| passed |', '| **passed** |')],
     ['twice, in another order', (text) => text + text.split('\n').toReversed().join('\n')],
@@ -113,6 +114,15 @@ describe('the printed results', () => {
     const { release } = createCheckout();
     release(['lxd']);
     expect(resultsIn(release(['--import', saveNote(printed)]).output, 'lxd')).toEqual(['failed', 'passed']);
+  });
+
+  test('are imported with a warning if a row was edited', () => {
+    const { output } = createCheckout().release([
+      '--import',
+      saveNote(printed.replace('| failed ', '| failed, flaky')),
+    ]);
+    expect(output).toContain('Ignored a row that is incomplete or was edited: lxd, failed\n');
+    expect(resultsIn(output, 'lxd')).toEqual(['not run']);
   });
 
   test('only count for the areas whose files are the same', () => {
@@ -132,8 +142,15 @@ describe('the printed results', () => {
       status: 2,
       output: expect.stringContaining('cannot read'),
     });
-    expect(release(['--import'])).toMatchObject({ status: 2, output: expect.stringContaining('usage:') });
+    expect(release(['--import'])).toMatchObject({ status: 2, output: expect.stringContaining('needs a file') });
   });
+});
+
+test('fails if a part of the script is missing', () => {
+  const { commit, release } = createCheckout();
+  release(['ceph'], CEPH, 'rm .ci/release-record.sh');
+  commit();
+  expect(release()).toMatchObject({ status: 2, calls: [] });
 });
 
 test('refuses a second run in the same checkout', () => {

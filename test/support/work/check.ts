@@ -2,12 +2,16 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import type { TestModule } from 'vitest/node';
 import { DEFAULT_SEED, seed } from '../seed.ts';
 import { type Budget, compareWork, formatBudget } from './budget.ts';
+import type { Work } from './counts.ts';
 
 const budgetFile = new URL('../../work-budget.json', import.meta.url);
 
-const ADVICE = [
-  'A new invariant should join an existing replay. To accept the new counts, run this file with --update.',
-  'If that raises test/work-budget.json, give the reason in the commit message.',
+const adviceFor = ({ callsPerScrape }: Work) => [
+  callsPerScrape > 0
+    ? 'These counts are the work of `serve`. If they have risen, check what your change repeats in each scrape.'
+    : 'A new invariant should join an existing replay.',
+  'To accept the new counts, run this file with --update. If that raises test/work-budget.json, give the reason in the',
+  'commit message. See "The work budget" in docs/testing.md.',
 ];
 
 export const readBudget = (): Budget => JSON.parse(readFileSync(budgetFile, 'utf8'));
@@ -28,7 +32,7 @@ export function checkBudget(module: TestModule): string | undefined {
   const problems = compareWork(work, budget[file]);
   if (problems.length === 0) return undefined;
   if (module.project.vitest.config.snapshotOptions.updateSnapshot !== 'all')
-    return [` FAIL  ${file}: ${problems.join('; ')}`, ...ADVICE].join('\n');
+    return [` FAIL  ${file}: ${problems.join('; ')}`, ...adviceFor(work)].join('\n');
   writeFileSync(budgetFile, formatBudget({ ...budget, [file]: work }));
   return undefined;
 }
