@@ -16,10 +16,13 @@ test.each(releasesWith('shipped-rules'))('the alerts of %s keep their files, del
     all
       .filter(({ alert }) => alert)
       .map(({ alert, file, for: delay, labels }) => JSON.stringify({ alert, file, delay, labels }));
-  // `Outage` has gained two labels. test/cli/configure/with-stock-files.ts shows that an open outage doesn't get them.
+  // In 0.8.0, `Outage` gained two labels. test/cli/configure/with-stock-files.ts shows that an open outage doesn't get them.
   const withoutAdded = ({ instance: _, service: __, ...labels }: LabelSet) => labels;
+  const lacksAdded = release === '0985e58';
   const current = describeAll(
-    rules.map((rule) => (rule.alert === 'Outage' ? { ...rule, labels: withoutAdded(rule.labels) } : rule)),
+    rules.map((rule) =>
+      lacksAdded && rule.alert === 'Outage' ? { ...rule, labels: withoutAdded(rule.labels) } : rule,
+    ),
   );
   expect(describeAll(readRules(pathOf(release, 'shipped-rules'))).filter((one) => !current.includes(one))).toEqual([]);
 });

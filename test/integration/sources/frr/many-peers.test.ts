@@ -11,7 +11,9 @@ const CYCLES = 600_000 / INTERVAL_MS;
 const DETAILS_PER_CYCLE = 32;
 
 const read = (name: string) =>
-  JSON.parse(readFileSync(new URL(`../../fixtures/frr/10.7.1-restart/before/${name}.json`, import.meta.url), 'utf8'));
+  JSON.parse(
+    readFileSync(new URL(`../../../fixtures/frr/10.7.1-restart/before/${name}.json`, import.meta.url), 'utf8'),
+  );
 
 /** The recorded BGP instance with two thousand copies of its numbered neighbour. */
 const names = Array.from({ length: PEERS }, (_, index) => `10.9.${index >> 8}.${index & 255}`);

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 
-const folder = fileURLToPath(new URL('../../../../tools/bench', import.meta.url));
+const folder = fileURLToPath(new URL('../../../../tools/bench/', import.meta.url));
 
 test('all benchmarks find what they import, which the type check does not cover', () => {
   const names = execFileSync(process.execPath, ['run.mjs', '--list'], { cwd: folder, encoding: 'utf8' });
