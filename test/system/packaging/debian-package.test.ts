@@ -11,6 +11,9 @@ import { expectPagesWithFiles } from '../../support/page-files.ts';
 import { type BootedDebian, bootDebian } from './booted-debian.ts';
 import { buildPackages } from './packages.ts';
 
+/** By its arguments, because Node 24 names its process MainThread. */
+const FIND_SERVE = "pgrep -f 'main[.]js serve'";
+
 describeLab('debian package', () => {
   let file: string;
   let debian: BootedDebian;
@@ -53,9 +56,8 @@ describeLab('debian package', () => {
     writeFileSync(hostPath('/etc/rackwatch/rackwatch.yaml'), oneSource);
     await inside('chgrp rackwatch /etc/rackwatch/rackwatch.yaml && chmod 640 /etc/rackwatch/rackwatch.yaml');
     await inside('systemctl restart rackwatch');
-    await until(() => inside('ps -o user= -C node').then((user) => user === 'rackwat+\n' || user === 'rackwatch\n'), {
-      what: 'the process of the service',
-    });
+    const readUser = () => inside(`ps -o user:20= -p "$(${FIND_SERVE})"`);
+    await until(async () => (await readUser()) === 'rackwatch\n', { what: 'the process of the service' });
     await until(() => inside('curl -fsS http://127.0.0.1:9947/-/healthy'), { what: 'rackwatch answers' });
     await expectPagesWithFiles((path) => inside(`curl -fsS http://127.0.0.1:9947${path}`));
     expect(await inside('systemd-analyze verify --man=no /usr/lib/systemd/system/rackwatch.service')).toBe('');
@@ -126,7 +128,7 @@ describeLab('debian package', () => {
 
   test('removal keeps the configuration, and purge deletes everything', async () => {
     await inside('dpkg --remove rackwatch');
-    expect(await inside('ls /etc/rackwatch /etc/default/rackwatch; pgrep -x node || true')).toBe(
+    expect(await inside(`ls /etc/rackwatch /etc/default/rackwatch; ${FIND_SERVE} || true`)).toBe(
       '/etc/default/rackwatch\n\n/etc/rackwatch:\nrackwatch.yaml\n',
     );
     await inside('dpkg --purge rackwatch');
