@@ -44,10 +44,3 @@ export async function recordAcceptedOutage(tree: string, destination: string) {
   rmSync(folder, { recursive: true });
   return responses;
 }
-
-/** Returns the state file in a copy of the folder of `recordAcceptedOutage`. */
-export function copyState(storedFolder: string): string {
-  const folder = temporaryFolder();
-  cpSync(storedFolder, folder, { recursive: true });
-  return join(folder, 'state.json');
-}

@@ -1,5 +1,7 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { temporaryFolder } from '../support/temporary.ts';
 
 const folder = fileURLToPath(new URL('.', import.meta.url));
 
@@ -16,3 +18,10 @@ export const linesOf = (release: string, file: string): readonly string[] => rea
 /** Earlier releases have fewer kinds of files. */
 export const releasesWith = (file: string): readonly string[] =>
   releases.filter((release) => existsSync(pathOf(release, file)));
+
+/** Returns the state file in a copy of a recorded state folder, because the readers rename a file that they reject. */
+export function copyState(release: string, stateFolder: string): string {
+  const copy = temporaryFolder();
+  cpSync(pathOf(release, stateFolder), copy, { recursive: true });
+  return join(copy, 'state.json');
+}

@@ -5,9 +5,9 @@ import { createLogger } from '../../../src/telemetry/logger.ts';
 import { readAcceptances } from '../../../src/verdict/acceptances/files.ts';
 import { LastVerdict } from '../../../src/verdict/files/last-verdict.ts';
 import { HistoryFile } from '../../../src/verdict/history/history-file.ts';
-import { copyState, playAcceptedOutage, readVerdict } from '../../released/accepted-outage.ts';
+import { playAcceptedOutage, readVerdict } from '../../released/accepted-outage.ts';
 import { listFields } from '../../released/fields.ts';
-import { linesOf, pathOf, read, releasesWith } from '../../released/releases.ts';
+import { copyState, linesOf, read, releasesWith } from '../../released/releases.ts';
 import { pass, type Site, startSite } from '../../released/week.ts';
 import { finish, startSimulatedTime, stopSimulatedTime } from '../../support/scenarios/simulated-time.ts';
 import { temporaryFile } from '../../support/temporary.ts';
@@ -33,12 +33,12 @@ describe.each(releasesWith(STATE))('an accepted outage that was repaired under %
   test('its end, its ended alerts and its healthy time are read whole', () => {
     const { atMs, endedAlerts, outages, recoveries } = stored('.verdict');
     for (const list of [endedAlerts, outages.list, recoveries]) expect(list).not.toHaveLength(0);
-    const verdict = new LastVerdict(log).read(copyState(pathOf(release, STATE)), atMs);
+    const verdict = new LastVerdict(log).read(copyState(release, STATE), atMs);
     expect(verdict).toMatchObject({ endedAlerts, outages, recoveries });
   });
 
   test('its acceptances and its history are read whole', () => {
-    const stateFile = copyState(pathOf(release, STATE));
+    const stateFile = copyState(release, STATE);
     const scope = JSON.parse(linesOf(release, `${STATE}/state.json.accepted-scope`).at(-1) ?? '');
     expect(scope.endsAfterRecovery).toBe(true);
     expect([...readAcceptances(stateFile).values()]).toContainEqual(expect.objectContaining(scope));
@@ -48,7 +48,7 @@ describe.each(releasesWith(STATE))('an accepted outage that was repaired under %
 
   test('its acceptances continue after an upgrade, and so does their healthy time', async () => {
     const { atMs, recoveries } = stored('.verdict');
-    const stateFile = copyState(pathOf(release, STATE));
+    const stateFile = copyState(release, STATE);
     const verdict = await withSite(stateFile, async (site) => {
       site.time.nowMs = atMs;
       await pass(site, 1);

@@ -1,4 +1,4 @@
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
@@ -12,9 +12,8 @@ import { HistoryFile } from '../../../src/verdict/history/history-file.ts';
 import { listFiles } from '../../cli/configure/folder.ts';
 import { listFields } from '../../released/fields.ts';
 import { CRASHED_INSTANCE, restartKilled, WITHOUT_ADDRESS } from '../../released/killed.ts';
-import { pathOf, read, releasesWith } from '../../released/releases.ts';
+import { copyState, pathOf, read, releasesWith } from '../../released/releases.ts';
 import { finish, startSimulatedTime, stopSimulatedTime } from '../../support/scenarios/simulated-time.ts';
-import { temporaryFolder } from '../../support/temporary.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const log = createLogger('silent');
@@ -27,21 +26,14 @@ const findingsIn = ({ verdict }: Restart['responses']) => verdict.parts.flatMap(
 describe.each(releasesWith(STATE))('the files of a killed process of %s', (release) => {
   const stored = (suffix = '') => JSON.parse(read(release, `${STATE}/state.json${suffix}`));
 
-  /** The readers rename a file that they reject. */
-  function copyState(): string {
-    const folder = temporaryFolder();
-    cpSync(pathOf(release, STATE), folder, { recursive: true });
-    return join(folder, 'state.json');
-  }
-
   test('the stops are read whole, with each reason', () => {
-    const stops = readStops(copyState(), log, true);
+    const stops = readStops(copyState(release, STATE), log, true);
     expect(stops).toMatchObject(stored('.archive/stops.v1.json').stops);
     expect(new Set(stops?.map(({ reason }) => reason))).toEqual(new Set(['itself', 'maintenance', 'pause']));
   });
 
   test('the things, absences, recent faults and history are read whole', () => {
-    const stateFile = copyState();
+    const stateFile = copyState(release, STATE);
     const { sources, things } = stored();
     expect(readState(stateFile)).toMatchObject({ sources, things });
     expect(readMissingPeriods(stateFile)).toMatchObject(stored('.missed').missed);
@@ -60,14 +52,14 @@ describe.each(releasesWith(STATE))('the files of a killed process of %s', (relea
         ...(many !== undefined && { plural: many }),
       })),
     }));
-    expect(new LastVerdict(log).read(copyState(), rest.atMs)).toMatchObject({
+    expect(new LastVerdict(log).read(copyState(release, STATE), rest.atMs)).toMatchObject({
       ...rest,
       verdict: { ...verdict, parts },
     });
   });
 
   test('the lock only counts while its holder renews it', () => {
-    const stateFile = copyState();
+    const stateFile = copyState(release, STATE);
     const { uptime, version, ...holder } = stored('.lock');
     const lock = new StateLock(stateFile, { id: 'new', host: 'new', pid: 1, startedAtMs: holder.startedAtMs + 1 });
     lock.check();
