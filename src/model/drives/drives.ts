@@ -10,6 +10,7 @@ import type { Thing } from '../things.ts';
 import { thingOf } from '../things.ts';
 import { joinReports, normalSerial } from './join.ts';
 import { isRemoved, listNodeReports, withoutOutdatedSample } from './node-reports.ts';
+import { distrustRaidVolume } from './raid-volumes.ts';
 
 interface Report extends DriveReport {
   readonly source: string;
@@ -31,7 +32,7 @@ export interface Drive extends Omit<Report, 'source'> {
 export const drivesByMember = oncePerView((facts): ReadonlyMap<string, readonly Drive[]> => {
   // The first report gives a drive its id, which must not change when the SMART collectors are installed.
   const all: readonly Report[] = [...reportsOfSystems(facts), ...reportsOfBmcs(facts), ...listNodeReports(facts)];
-  const byMember = groupBy(all, ({ member }) => member);
+  const byMember = groupBy(all.map(distrustRaidVolume), ({ member }) => member);
   return new Map(
     [...byMember].map(([member, reports]) => {
       const groups = joinReports(groupBy(reports, ({ source }) => source).values())

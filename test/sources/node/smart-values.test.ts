@@ -164,3 +164,37 @@ describe('the install command', () => {
     expect(await listMembersWithoutSmart(nodes, async (url) => pages[url])).toEqual(['bare']);
   });
 });
+
+test.each([-1, 12])('new defects of a SAS drive are found under the id %i', (id) => {
+  const host = new SmartHost();
+  const page = (count: number) =>
+    pageOf(smartmon('sda', 'SAS1', { [`grown_defects_count_raw_value ${id}`]: count }, 'scsi'));
+  expect(host.read(page(3)).faults).toEqual([]);
+  expect(host.read(page(43)).faults).toEqual(['SAS1 is failing: 40 new reallocated sectors']);
+});
+
+describe('a RAID volume', () => {
+  const volume = (model: string, values = {}) =>
+    pageOf(smartmon('sda', 'VOLUME1', values, 'scsi')).replace(/device_model="[^"]*"/, `product="${model}"`);
+  const gap = { reason: expect.stringContaining('RAID volume'), remedy: expect.stringContaining('Redfish') };
+
+  test.each(['LOGICAL VOLUME', 'PERC H730P Mini', 'DELLBOSS VD', 'MR9361-8i', 'ServeRAID M5210', 'SMC3108'])(
+    'of the model %s is not verified, although its controller reports good health',
+    (model) => expect(new SmartHost().read(volume(model))).toMatchObject({ faults: [], verified: [], gaps: [gap] }),
+  );
+
+  test('is recognised without SMART data, and in a sample from Ceph', () => {
+    const host = new SmartHost([hostDisk('sda', 'VOLUME1', { model: 'LOGICAL_VOLUME' })]);
+    expect(host.read('').gaps).toMatchObject([gap]);
+    const drive = { id: 'HP_VOLUME1', member: 'm1', model: 'HP LOGICAL VOLUME', smart: { hasPassed: true } };
+    host.others = { ceph: [{ facts: { drives: [drive] } }] };
+    expect(host.read('')).toMatchObject({ verified: [], gaps: [gap] });
+  });
+
+  test('that its controller reports as failed is a fault, until the controller stops doing so', () => {
+    const host = new SmartHost();
+    const failed = volume('LOGICAL VOLUME', { device_smart_healthy: 0 });
+    expect(host.read(failed).faults).toEqual(['VOLUME1 is failing: failed SMART self-assessment']);
+    expect(host.read(volume('LOGICAL VOLUME')).faults).toEqual([]);
+  });
+});

@@ -30,5 +30,5 @@ export const sleepingDrive: Unread = {
 
 export const driveWithoutSmart: Unread = {
   reason: 'SMART is disabled or not supported',
-  remedy: 'try `sudo smartctl --smart=on /dev/DISK`. RAID volumes and some USB adapters have no SMART data',
+  remedy: 'try `sudo smartctl --smart=on /dev/DISK`. Some USB adapters and RAID controllers have no SMART data',
 };

@@ -92,7 +92,9 @@ function decodeSmart(samples: Samples, type: string): Smart | undefined {
     powerOnHours: possibleValue(rawOf(9), MAX_HOURS),
   };
   if (attributes.length === 0) return smart;
-  if (/^(scsi|megaraid|nvme)/.test(type)) return { ...smart, errors: { reallocated: rawOf(GROWN_DEFECTS) } };
+  // The id of this attribute depends on the release of the script.
+  const grownDefects = attributes.find(({ name }) => name === 'grown_defects_count')?.raw;
+  if (/^(scsi|megaraid|nvme)/.test(type)) return { ...smart, errors: { reallocated: grownDefects } };
   const model = infoOf(samples, 'device_model') ?? '';
   const drive = `${model}; ${infoOf(samples, 'model_family') ?? ''}`;
   const wear = readVendorWear(attributes, drive);
@@ -101,7 +103,6 @@ function decodeSmart(samples: Samples, type: string): Smart | undefined {
   return { ...smart, ...withAssessment(smart.hasPassed, judgeAttributes(attributes, { model, isSsd, wear })) };
 }
 
-const GROWN_DEFECTS = -1;
 const ssdNames = /wear|lifetime_remain|(program|erase)_fail|nand_writes|rsvd_blk/;
 
 /**
