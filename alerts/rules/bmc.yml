@@ -89,6 +89,8 @@ groups:
           * on (cluster, member) group_left (manufacturer, product) topk by (cluster, member) (1, rackwatch_scrapes:bmc_info{product!=""})
       - record: rackwatch_scrapes:foreign_bmc_sensor_state
         expr: max without (instance, replica, job) (bmc_sensor_state unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_sensor_state and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_sensor_state[5m]) and on (cluster) bmc:rackwatch_scrapes:down
+      - record: rackwatch_scrapes:foreign_bmc_sensor_unpowered_info
+        expr: max without (instance, replica, job) (bmc_sensor_unpowered_info unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_sensor_unpowered_info and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_sensor_unpowered_info[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:foreign_bmc_log_recent_faults
         expr: max without (instance, replica, job) (bmc_log_recent_faults unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_log_recent_faults and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_log_recent_faults[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       - record: rackwatch_scrapes:foreign_bmc_log_entries
@@ -399,11 +401,13 @@ groups:
       # Covers threshold sensors, including those without a current reading, because a failed fan may have none.
       # States of power supplies, drives and memory have their own alerts: a BMC reports a failed power supply as
       # "critical", although the server has another one. The fans and voltages of a server that is switched off can
-      # be "critical" as well, so such servers are excluded. Aggregated over the two critical states.
+      # be "critical" as well, so such servers are excluded, and so are the sensors of a dead power supply.
+      # Aggregated over the two critical states.
       - alert: BmcSensorCritical
         expr: >-
           max without (state) (rackwatch_scrapes:foreign_bmc_sensor_state{state=~"critical|nonrecoverable"}) == 1
           unless on (cluster, member, sensor, number) rackwatch_scrapes:foreign_bmc_state
+          unless on (cluster, member, sensor, number) rackwatch_scrapes:foreign_bmc_sensor_unpowered_info
           unless on (cluster, member) rackwatch_scrapes:foreign_bmc_chassis_power_on == 0
           or on (cluster, member, sensor, number) bmc:rackwatch_alert:merged{alertname="BmcSensorCritical"}
         for: 2m # two readings; a single one may be noise on the bus
@@ -433,6 +437,7 @@ groups:
         expr: >-
           max without (state) (rackwatch_scrapes:foreign_bmc_sensor_state{state="noncritical"}) == 1
           unless on (cluster, member, sensor, number) rackwatch_scrapes:foreign_bmc_state
+          unless on (cluster, member, sensor, number) rackwatch_scrapes:foreign_bmc_sensor_unpowered_info
           unless on (cluster, member) rackwatch_scrapes:foreign_bmc_chassis_power_on == 0
           or on (cluster, member, sensor, number) bmc:rackwatch_alert:merged{alertname="BmcSensorWarning"}
         for: 15m # fans pass this range when they change their speed

@@ -179,6 +179,9 @@ export const isDrive = ({ device = '', model = '', path = '' }: Omit<DriveReport
 export const isVirtualDrive = ({ device = '', model = '' }: Omit<DriveReport, 'id'>): boolean =>
   /^x?vd[a-z]/.test(device) || /qemu|vbox|vmware|virtual[ _]disk|elastic[ _]block|persistentdisk/i.test(model);
 
+/** `bay 3` for `3`. Some labels already say what they are, such as `Slot 3`. */
+export const describeBay = (bay: string): string => (/bay|slot/i.test(bay) ? bay : `bay ${bay}`);
+
 /** `nvme0` for its namespace `nvme0n1`. Other names don't change. */
 export const controllerOf = (device: string): string => /^nvme\d+/.exec(device)?.[0] ?? device;
 

@@ -1,5 +1,6 @@
 import type { CheckInput } from '../checks/check.ts';
 import type { FindingId } from '../checks/finding.ts';
+import { listFormerlySharedThings } from '../checks/hardware/servers.ts';
 import { findFaults } from '../checks/index.ts';
 import { type FactsView, factsView } from '../engine/insight.ts';
 import type { Emit } from '../engine/metric.ts';
@@ -193,7 +194,9 @@ export class Assessment {
     const findings = allFindingsOf(draft);
     const isRebooting = listRebootSigns(findings, input).length > 0;
     const recovered = past.recoveries.complete;
-    const added = settle(acceptances, { findings, previousFindings, targets, nowMs, isRebooting, recovered });
+    const formerlyShared = listFormerlySharedThings(input.facts);
+    const situation = { findings, previousFindings, targets, nowMs, isRebooting, recovered, formerlyShared };
+    const added = settle(acceptances, situation);
     const verdict =
       added.entries.length === 0 ? draft : computeVerdict(input, previous, readAcceptances(added), evidence, work);
     return { added, verdict, sightings: evidence.sightingsOf(allFindingsOf(verdict)) };

@@ -1,5 +1,5 @@
 import type { CheckInput } from '../checks/check.ts';
-import { type DatedFinding, isWorse, labelSetsOf, mutedUntilOf } from '../checks/finding.ts';
+import { type DatedFinding, findingKey, isWorse, labelSetsOf, mutedUntilOf } from '../checks/finding.ts';
 import { faultsByName } from '../checks/index.ts';
 import { groupBy } from '../engine/list-at.ts';
 import { isSeenWorking } from './states/seen-working.ts';
@@ -20,11 +20,15 @@ export class Endings {
   readonly #input: CheckInput;
   readonly #verdict: Verdict;
   readonly #byThing: ReadonlyMap<string, readonly DatedFinding[]>;
+  /** The keys that the current findings had in an earlier release. */
+  readonly #formerKeys: ReadonlySet<string>;
 
   constructor(input: CheckInput, verdict: Verdict) {
     this.#input = input;
     this.#verdict = verdict;
-    this.#byThing = groupBy(allFindingsOf(verdict), ({ thing }) => thing);
+    const findings = allFindingsOf(verdict);
+    this.#byThing = groupBy(findings, ({ thing }) => thing);
+    this.#formerKeys = new Set(findings.flatMap(({ formerId }) => (formerId ? findingKey(formerId) : [])));
   }
 
   /** The acceptance or planned work that covers any of these faults, unless that fault has become milder. */
@@ -53,6 +57,7 @@ export class Endings {
   }
 
   #isOver(old: DatedFinding, known: ReadonlySet<string> | undefined): boolean {
+    if (this.#formerKeys.has(old.key) && !this.#byThing.has(old.thing)) return false;
     const mayReplace = (one: DatedFinding) => known?.has(one.key) === false && !isMilder(one, old);
     const current = this.#byThing.get(old.thing) ?? [];
     if (current.some((one) => continues(one, old) || mayReplace(one))) return false;

@@ -15,8 +15,8 @@ const partUnhealthy = heldForeign(
 
 const findUnhealthyMemory: Find = (context) =>
   findUnhealthyComponents(({ kind }) => kind === 'memory')(context).map((fault) => ({
-    ...fault,
     formerId: { check: 'BmcMemoryErrors', thing: fault.thing.id },
+    ...fault,
   }));
 
 const bmcPartUnhealthy = defineFault({

@@ -12,7 +12,7 @@ import { symptomsOf } from '../../model/drives/health.ts';
 import { listMissingDrives } from '../../model/inventories/drive-things.ts';
 import { sensorsOfDrive } from '../../model/sensors/sensors.ts';
 import { isUnhealthy } from '../../sources/bmc/facts.ts';
-import type { CheckInput, Find } from '../check.ts';
+import type { CheckContext, CheckInput, Find } from '../check.ts';
 import type { FaultDefinition } from '../definition.ts';
 import { defineFault } from '../definition.ts';
 import type { DatedFinding, Fault } from '../finding.ts';
@@ -23,7 +23,7 @@ import { heldForeign } from '../recordings.ts';
 import { promql, template } from '../template.ts';
 import { driveInFull, eachDrive } from './drive-texts.ts';
 import type { Server } from './servers.ts';
-import { componentLabels, componentThing, forEachServer, needsBmc } from './servers.ts';
+import { componentLabels, componentThing, forEachServer, identifyComponent, needsBmc } from './servers.ts';
 
 /** A drive that is gone explains its other faults. */
 const goneAs = (drive: Drive | undefined, { facts, missing }: CheckInput): readonly string[] =>
@@ -52,7 +52,7 @@ function judgeComponent(
   return isWorn ? { text: `has ${Math.round(100 * lifeLeftRatio)} % of its rated writes left` } : undefined;
 }
 
-const findDrivesOfBmc = ({ bmc: { components = [] }, owner }: Server, input: CheckInput): readonly Fault[] =>
+const findDrivesOfBmc = ({ bmc: { components = [] }, owner }: Server, input: CheckContext): readonly Fault[] =>
   components.flatMap((component) => {
     const fault = component.kind === 'drive' && judgeComponent(component, input);
     if (!fault) return [];
@@ -60,7 +60,7 @@ const findDrivesOfBmc = ({ bmc: { components = [] }, owner }: Server, input: Che
     return {
       ...fault,
       state: 'degraded',
-      thing: componentThing(owner, component),
+      ...identifyComponent(owner, component, input.check),
       labels: componentLabels(component),
       isEarlyWarning: component.health !== 'critical',
       name,

@@ -13,7 +13,18 @@ import {
   isFaultState,
   noticeStates,
 } from './sensor-states.ts';
-import { fanOrSupplyIds, fanThing, forEachServer, isFan, needsBmc, type Server, sensorThing } from './servers.ts';
+import {
+  componentThing,
+  fanOrSupplyIds,
+  fanThing,
+  forEachServer,
+  isFan,
+  needsBmc,
+  type Server,
+  sensorName,
+  sensorThing,
+  suppliesOfSensor,
+} from './servers.ts';
 
 export const discreteState = heldForeign('bmc_state', 'bmc_discrete_state');
 
@@ -26,21 +37,25 @@ const findSensors = (healths: readonly FaultySensor['health'][]): Find =>
     if (powerOn === false) return [];
     return faultySensors
       .filter(({ health }) => healths.includes(health))
-      .map((sensor) => ({ ...identify(sensor, server, check), ...describeSensor(sensor, server) }));
+      .map((sensor) => ({
+        ...identify(sensor, server, check),
+        ...describeSensor(sensor, server),
+        possibleCauses: suppliesOfSensor(server.owner, sensor),
+      }));
   });
 
 /** Earlier releases had one finding for fans of the same name, and one for all other sensors of a server. */
 function identify(sensor: FaultySensor, server: Server, check: string): Pick<Fault, 'thing' | 'labels' | 'formerId'> {
   const { bmc, owner } = server;
   const [thing, formerThing] = isFan(bmc, sensor)
-    ? [fanThing(server, sensor), thingId('fan', owner, sensor.name)]
+    ? [fanThing(owner, sensor), thingId('fan', owner, sensor.name)]
     : [sensorThing(owner, sensor), thingId('sensors', owner)];
   const labels = { member: owner, sensor: sensor.name, number: sensor.number };
   return { thing, labels, ...(thing.id !== formerThing && { formerId: { check, thing: formerThing } }) };
 }
 
 function describeSensor(sensor: FaultySensor, { bmc, owner }: Server): Omit<Fault, 'thing'> {
-  const name = `${sensor.name}${sensor.isNameShared ? ` (${sensor.number})` : ''} of ${owner}`;
+  const name = `${sensorName(sensor)} of ${owner}`;
   const subject = `${isFan(bmc, sensor) ? 'fan' : 'sensor'} ${name}`;
   const reading = describeReading(sensor);
   if (sensor.health === 'noncritical')
@@ -55,9 +70,12 @@ function describeSensor(sensor: FaultySensor, { bmc, owner }: Server): Omit<Faul
 }
 
 /** A redundancy sensor can also monitor memory. Fans and power supplies are not possible causes in that case. */
-function listCausesOfState({ kind, sensor }: BmcFacts['sensorStates'][number], server: Server): readonly string[] {
+function listCausesOfState(facts: BmcFacts['sensorStates'][number], server: Server): readonly string[] {
+  const { component, kind, sensor, supply } = facts;
+  if (component) return [componentThing(server.owner, component).id];
   const { redundancies = [], sensorStates = [] } = server.bmc;
   const { kind: redundantKind = '' } = redundancies.find((redundancy) => redundancy.sensor === sensor) ?? {};
+  if (supply && redundantKind === '') return suppliesOfSensor(server.owner, facts);
   if (kind === 'power_supply' || redundantKind.startsWith('power_')) return fanOrSupplyIds(server, false);
   if (redundantKind !== 'fan' && redundantKind !== 'cooling_device') return [];
   const fanStates = sensorStates.filter((other) => other.kind === 'fan' && other.sensor !== sensor);
@@ -67,14 +85,14 @@ function listCausesOfState({ kind, sensor }: BmcFacts['sensorStates'][number], s
 const findFaultStates: Find = forEachServer((server, { check }) => {
   const { bmc, owner } = server;
   return (bmc.sensorStates ?? []).flatMap((facts) => {
-    const { isNumberShared, number, sensor, states } = facts;
+    const { number, sensor, shared, states } = facts;
     const faults = states.filter((state) => isFaultState(state, facts));
     const items = faults.length > 0 ? faults : states.filter((state) => noticeStates.matches(state));
     if (items.length === 0) return [];
-    const name = `${sensor} of ${owner}`;
+    const name = `${sensorName({ name: sensor, number, shared })} of ${owner}`;
     const text = `${name} reports ${enumerate(items).replaceAll('_', ' ')}`;
     const thing = thingOf('sensors', owner, number);
-    const id = isNumberShared ? { thing: partOf(thing, sensor), formerId: { check, thing: thing.id } } : { thing };
+    const id = shared?.number ? { thing: partOf(thing, sensor), formerId: { check, thing: thing.id } } : { thing };
     const possibleCauses = listCausesOfState(facts, server);
     const labels = items.map((state) => ({ member: owner, sensor, number, state }));
     return [{ ...id, state: faults.length > 0 ? 'degraded' : 'info', name, text, labels, items, possibleCauses }];
@@ -99,11 +117,13 @@ const bmcSensorCritical = defineFault({
       'Covers threshold sensors, including those without a current reading, because a failed fan may have none.',
       'States of power supplies, drives and memory have their own alerts: a BMC reports a failed power supply as',
       '"critical", although the server has another one. The fans and voltages of a server that is switched off can',
-      'be "critical" as well, so such servers are excluded. Aggregated over the two critical states.',
+      'be "critical" as well, so such servers are excluded, and so are the sensors of a dead power supply.',
+      'Aggregated over the two critical states.',
     ],
     expr: promql`
       max without (state) (${heldForeign('bmc_sensor_state')}{state=~"critical|nonrecoverable"}) == 1
       unless on (${cluster}, member, sensor, number) ${discreteState}
+      unless on (${cluster}, member, sensor, number) ${heldForeign('bmc_sensor_unpowered_info')}
       unless on (${cluster}, member) ${heldForeign('bmc_chassis_power_on')} == 0
     `,
     for: ['2m', 'two readings; a single one may be noise on the bus'],
@@ -132,6 +152,7 @@ const bmcSensorWarning = defineFault({
     expr: promql`
       max without (state) (${heldForeign('bmc_sensor_state')}{state="noncritical"}) == 1
       unless on (${cluster}, member, sensor, number) ${discreteState}
+      unless on (${cluster}, member, sensor, number) ${heldForeign('bmc_sensor_unpowered_info')}
       unless on (${cluster}, member) ${heldForeign('bmc_chassis_power_on')} == 0
     `,
     for: ['15m', 'fans pass this range when they change their speed'],

@@ -1,3 +1,4 @@
+import type { FaultName } from '../../engine/fault-names.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { listMissingDrives } from '../../model/inventories/drive-things.ts';
 import type { Thing } from '../../model/things.ts';
@@ -26,16 +27,27 @@ const serversOf = (facts: FactsView): readonly Server[] =>
 export const supplyIds = ({ bmc: { powerSupplies = [] }, owner }: Server): readonly string[] =>
   powerSupplies.map(({ id }) => thingId('supply', owner, id));
 
-type Sensor = Pick<FaultySensor, 'name' | 'number'>;
+type Sensor = Pick<FaultySensor, 'name' | 'number' | 'shared'>;
+
+/** Adds the number if other sensors have the same name. */
+export const sensorName = ({ name, number, shared }: Sensor): string => (shared?.name ? `${name} (${number})` : name);
+
+/** The ids of the supplies that a sensor may belong to. */
+export const suppliesOfSensor = (owner: string, { supply }: Pick<FaultySensor, 'supply'>): readonly string[] =>
+  (supply?.ids ?? []).map((id) => thingId('supply', owner, id));
 
 /** The id only has the number if several fans have the name. */
-export const fanThing = ({ bmc: { fans = [] }, owner }: Omit<Server, 'target'>, { name, number }: Sensor): Thing =>
-  fans.filter((fan) => fan.name === name).length > 1
-    ? thingOf('fan', owner, name, number)
-    : thingOf('fan', owner, name);
+export const fanThing = (owner: string, { name, number, shared }: Sensor): Thing =>
+  shared?.fanName ? thingOf('fan', owner, name, number) : thingOf('fan', owner, name);
 
-export const fanIds = (server: Server): readonly string[] =>
-  (server.bmc.fans ?? []).map((fan) => fanThing(server, fan).id);
+export const fanIds = ({ bmc: { fans = [] }, owner }: Server): readonly string[] =>
+  fans.map((fan) => fanThing(owner, fan).id);
+
+/** A fan that has stopped with its supply has no finding, so the supply stands for it. */
+function coolingIds(server: Server): readonly string[] {
+  const unpowered = (server.bmc.fans ?? []).filter(({ supply }) => supply?.isDown);
+  return [...fanIds(server), ...unpowered.flatMap((fan) => suppliesOfSensor(server.owner, fan))];
+}
 
 export const isFan = ({ fans = [] }: Partial<BmcFacts>, { name, number }: Sensor): boolean =>
   fans.some((fan) => fan.name === name && fan.number === number);
@@ -43,9 +55,21 @@ export const isFan = ({ fans = [] }: Partial<BmcFacts>, { name, number }: Sensor
 /** For sensors other than fans. Redfish numbers each kind of sensor separately, so the id needs the name as well. */
 export const sensorThing = (owner: string, { name, number }: Sensor): Thing => thingOf('sensor', owner, name, number);
 
+/** For any sensor with a reading. */
+export const fanOrSensorThing = (bmc: Partial<BmcFacts>, owner: string, sensor: Sensor): Thing => {
+  const fan = bmc.fans?.find(({ name, number }) => name === sensor.name && number === sensor.number);
+  return fan ? fanThing(owner, fan) : sensorThing(owner, sensor);
+};
+
+/** The sensors of dead power supplies. They have no finding, but are not known to work. */
+export const listUnpoweredThings = (facts: FactsView): readonly Thing[] =>
+  serversOf(facts).flatMap(({ bmc, owner }) =>
+    (bmc.unpoweredSensors ?? []).map((sensor) => fanOrSensorThing(bmc, owner, sensor)),
+  );
+
 /** Ids of the fans or power supplies, as possible causes of a cooling or power fault. */
 export const fanOrSupplyIds = (server: Server, isCooling: boolean): readonly string[] =>
-  isCooling ? fanIds(server) : supplyIds(server);
+  isCooling ? coolingIds(server) : supplyIds(server);
 
 /** Things whose faults also make the component unhealthy. */
 function listCausesOf(component: Component, server: Server, { missing }: CheckContext): readonly string[] {
@@ -90,7 +114,7 @@ export const findUnhealthyComponents = (
         return {
           state: 'degraded',
           items: severityItems(isCritical),
-          thing: componentThing(owner, component),
+          ...identifyComponent(owner, component, input.check),
           labels: componentLabels(component),
           name,
           text,
@@ -101,6 +125,29 @@ export const findUnhealthyComponents = (
 
 export const componentThing = (owner: string, { id, kind }: Pick<Component, 'id' | 'kind'>): Thing =>
   thingOf('part', owner, kind, id);
+
+export function identifyComponent(
+  owner: string,
+  component: Component,
+  check: FaultName,
+): Pick<Fault, 'thing' | 'formerId'> {
+  const { formerly = component, id, kind } = component;
+  const thing = componentThing(owner, component);
+  if (formerly.id === id) return { thing };
+  return { thing, formerId: { check, thing: componentThing(owner, { kind, id: formerly.id }).id } };
+}
+
+/** The ids of things that stood for several parts in releases up to 0.8, and that no part has now. */
+export function listFormerlySharedThings(facts: FactsView): ReadonlySet<string> {
+  const things = new Set<string>();
+  for (const { bmc, owner } of serversOf(facts)) {
+    for (const { formerly, id } of bmc.powerSupplies ?? [])
+      if (formerly && formerly.id !== id) things.add(thingId('supply', owner, formerly.id));
+    for (const { formerly, id, kind } of bmc.components ?? [])
+      if (formerly && formerly.id !== id) things.add(componentThing(owner, { kind, id: formerly.id }).id);
+  }
+  return things;
+}
 
 /** The health of a system or chassis summarizes all components, so it is only reported if none of them is unhealthy. */
 export const isWholeSystem = ({ kind }: Pick<Component, 'kind'>): boolean => kind === 'system' || kind === 'chassis';

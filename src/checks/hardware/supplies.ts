@@ -1,6 +1,7 @@
+import type { FaultName } from '../../engine/fault-names.ts';
 import type { HasSeen } from '../../engine/insight.ts';
 import {
-  componentName,
+  hasSeenSupply,
   INSTALLED_SUPPLY,
   REPORTING_SUPPLY,
   reportsHealth,
@@ -17,9 +18,15 @@ import { forEachServer, needsBmc } from './servers.ts';
 
 type Supply = BmcFacts['powerSupplies'][number];
 
+function identifySupply(supply: Supply, owner: string, check: FaultName): Pick<Fault, 'thing' | 'formerId'> {
+  const { aliases = [], formerly = supply, id } = supply;
+  const thing = thingOf('supply', owner, id);
+  const former = [formerly, ...aliases].find((other) => other.id !== id);
+  return former ? { thing, formerId: { check, thing: thingId('supply', owner, former.id) } } : { thing };
+}
+
 const describeSupply = ({ id, name }: Supply, owner: string, state: Fault['state'], stateText: string) => ({
   state,
-  thing: thingOf('supply', owner, id),
   name: `${name} of ${owner}`,
   labels: { member: owner, psu: name, id },
   text: `power supply ${name} of ${owner} ${stateText}`,
@@ -28,12 +35,7 @@ const describeSupply = ({ id, name }: Supply, owner: string, state: Fault['state
 
 /** A supply that never had a state is only not verified. Without any reading, its earlier presence counts as one. */
 const hadState = (supply: Supply, target: string, hasSeen: HasSeen): boolean =>
-  hasSeen({
-    source: 'bmc',
-    target,
-    kind: supply.isPresent ? REPORTING_SUPPLY : INSTALLED_SUPPLY,
-    name: componentName(supply),
-  });
+  hasSeenSupply(supply, supply.isPresent ? REPORTING_SUPPLY : INSTALLED_SUPPLY, target, hasSeen);
 
 /** Reports power supplies whose `supplyStateText` is a key of `severities`. */
 const findSupplies = (severities: Readonly<Record<string, Fault['state']>>): Find =>
@@ -44,9 +46,7 @@ const findSupplies = (severities: Readonly<Record<string, Fault['state']>>): Fin
       // Many BMCs do not report the state of power supplies while the server is off.
       if (state === undefined || (state === 'unknown' && powerOn === false)) return [];
       if (state === 'unknown' && !hadState(supply, target, hasSeen)) return [];
-      const formerId = supply.aliases?.find(({ id }) => id !== supply.id)?.id;
-      const former = formerId !== undefined && { formerId: { check, thing: thingId('supply', owner, formerId) } };
-      return [{ ...describeSupply(supply, owner, state, stateText), ...former }];
+      return [{ ...identifySupply(supply, owner, check), ...describeSupply(supply, owner, state, stateText) }];
     }),
   );
 
@@ -156,8 +156,11 @@ const bmcPsuRemoved = defineFault({
   action: 'Insert the power supply NAME',
   check: {
     part: 'hardware',
-    find: forEachServer(({ bmc, owner, target }, { hasSeen }) =>
-      removedSupplies(bmc, target, hasSeen).map((supply) => describeSupply(supply, owner, 'degraded', 'was removed')),
+    find: forEachServer(({ bmc, owner, target }, { check, hasSeen }) =>
+      removedSupplies(bmc, target, hasSeen).map((supply) => ({
+        ...identifySupply(supply, owner, check),
+        ...describeSupply(supply, owner, 'degraded', 'was removed'),
+      })),
     ),
   },
   alert: {

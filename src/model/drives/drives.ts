@@ -4,7 +4,7 @@ import type { BmcFacts } from '../../sources/bmc/facts.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { type DriveReport, isDrive, lxdFacts, serialOf } from '../../sources/lxd/facts.ts';
-import { nodeFacts } from '../../sources/node/facts.ts';
+import { describeBay, nodeFacts } from '../../sources/node/facts.ts';
 import { oncePerView } from '../once-per-view.ts';
 import type { Thing } from '../things.ts';
 import { thingOf } from '../things.ts';
@@ -179,7 +179,7 @@ export type DriveLabel = Pick<Drive, 'name' | 'serial' | 'member' | 'bay' | 'dae
 
 /** `WKD3F8K2 in bay 1`. Without a bay, the name that the BMC uses often shows the place. */
 export function nameWithBay({ bay, component, name }: DriveLabel): string {
-  if (bay !== undefined) return `${name} in ${/bay|slot/i.test(bay) ? '' : 'bay '}${bay}`;
+  if (bay !== undefined) return name.includes(`(${describeBay(bay)})`) ? name : `${name} in ${describeBay(bay)}`;
   return component && component.name !== name ? `${name} (${component.name})` : name;
 }
 

@@ -1,9 +1,9 @@
-import type { FactsView } from '../../engine/insight.ts';
-import { type BmcFacts, bmcFacts } from '../../sources/bmc/facts.ts';
+import type { FactsView, HasSeen } from '../../engine/insight.ts';
+import { type BmcFacts, bmcFacts, isSupplyDown, namesSupply, type Part } from '../../sources/bmc/facts.ts';
 import { isDrive } from '../../sources/lxd/facts.ts';
 import { driveOfComponent } from '../drives/drives.ts';
 import { rememberDrive } from './drive-things.ts';
-import type { Inventory } from './things.ts';
+import type { Inventory, ListedThing } from './things.ts';
 import { createLister } from './things.ts';
 
 type ComponentKind = BmcFacts['components'][number]['kind'];
@@ -17,25 +17,23 @@ const removableKinds: readonly ComponentKind[] = ['drive', 'memory', 'processor'
  */
 export const bmcThings = createLister(bmcFacts, (facts, view) => {
   const { components, fans, member, powerOn } = facts;
-  const { powerSupplies, unreadSensors, unreadSupplies } = facts;
+  const { powerSupplies, unreadSupplies } = facts;
   if (!powerOn) return [];
   return [
     powerSupplies && {
       kind: 'power_supply',
-      things: powerSupplies.map((supply) => ({ name: componentName(supply), member, slot: supply.id })),
+      things: powerSupplies.map((supply) => toThing(supply, member)),
       unread: isAmong(unreadSupplies, powerSupplies),
     },
     powerSupplies && {
       kind: INSTALLED_SUPPLY,
-      things: powerSupplies
-        .filter(({ isPresent }) => isPresent)
-        .map((supply) => ({ name: componentName(supply), member })),
+      things: powerSupplies.filter(({ isPresent }) => isPresent).map((supply) => ({ ...namesOf(supply), member })),
       // Things of this kind are never missing. A supply that is no longer listed counts as a missing `power_supply`.
       unread: 'others',
     },
     powerSupplies && {
       kind: REPORTING_SUPPLY,
-      things: powerSupplies.filter(reportsHealth).map((supply) => ({ name: componentName(supply), member })),
+      things: powerSupplies.filter(reportsHealth).map((supply) => ({ ...namesOf(supply), member })),
       unread: 'others',
     },
     // A fan is only expected once it has reported a speed, because a fan header may be unused.
@@ -44,7 +42,7 @@ export const bmcThings = createLister(bmcFacts, (facts, view) => {
       things: fans.flatMap(({ name, number, hasSpeed }) =>
         hasSpeed ? [{ name: componentName({ id: number, name }), member }] : [],
       ),
-      unread: isAmong(unreadSensors),
+      unread: isFanUnread(facts),
     },
     ...(components ? removableKinds.map((kind) => listComponents(kind, facts, view)) : []),
   ];
@@ -64,22 +62,28 @@ function listComponents(
     things: present
       .filter((component) => !transient.includes(component))
       .map((component) => ({
-        name: componentName(component),
-        member,
-        slot: component.id,
+        ...toThing(component, member),
         ...(component.details && rememberDrive(driveOfComponent(view, member ?? '', component.id))),
       })),
     // Earlier releases stored a component once for each BMC list that contains it. These duplicates are not missing.
-    unread: isAmong([...unreadComponents, ...transient.map(componentName)], present),
+    unread: isAmong([...unreadComponents, ...transient.map((component) => namesOf(component).name)], present),
   };
 }
 
-/** A test for the things of unread sensors, whose ids are unknown, and for the aliases of these parts. */
-function isAmong(
-  sensors: readonly string[] = [],
-  parts: readonly Pick<BmcFacts['components'][number], 'aliases'>[] = [],
-) {
-  const aliases = new Set(parts.flatMap((part) => part.aliases?.map(componentName) ?? []));
+/** The fan of a supply loses its reading, or leaves the list, when the supply is unplugged or pulled. */
+function isFanUnread({ fans = [], powerSupplies = [], unreadSensors = [] }: Partial<BmcFacts>) {
+  const isUnread = isAmong(unreadSensors);
+  const unpowered = fans
+    .filter(({ supply }) => supply?.isDown)
+    .map(({ name, number }) => componentName({ id: number, name }));
+  const down = powerSupplies.filter(isSupplyDown);
+  return (name: string): boolean =>
+    isUnread(name) || unpowered.includes(name) || down.some((supply) => namesSupply(name, supply));
+}
+
+/** A test for the things of unread sensors, and for the aliases and former names of these parts. */
+function isAmong(sensors: readonly string[] = [], parts: readonly Part[] = []) {
+  const aliases = new Set(parts.flatMap((part) => [part.formerly ?? part, ...(part.aliases ?? [])].map(componentName)));
   return (name: string): boolean =>
     aliases.has(name) || sensors.some((sensor) => name === sensor || name.startsWith(`${sensor} (`));
 }
@@ -94,6 +98,23 @@ export const REPORTING_SUPPLY = 'reporting_power_supply';
 export const reportsHealth = ({ hasFailed, isInputLost }: BmcFacts['powerSupplies'][number]): boolean =>
   hasFailed !== undefined || isInputLost === true;
 
-/** The vendor's name of a component, followed by the identifier that the BMC assigns to it. */
-export const componentName = ({ id, name }: { readonly id: string; readonly name: string }): string =>
+/** @param kind `INSTALLED_SUPPLY` or `REPORTING_SUPPLY` */
+export const hasSeenSupply = (supply: Part, kind: string, target: string, hasSeen: HasSeen): boolean =>
+  Object.values(namesOf(supply)).some((name) => hasSeen({ source: 'bmc', target, kind, name }));
+
+const toThing = (part: Part, member: string | undefined): ListedThing => ({
+  ...namesOf(part),
+  member,
+  slot: (part.formerly ?? part).id,
+});
+
+/** The name keeps the BMC's own id, even if that is shared, so that a release before 0.9 still recognises the thing. */
+function namesOf(part: Part): { readonly name: string; readonly formerly: string } {
+  const { formerly = part, name } = part;
+  const withoutId = name.replace(` (id ${formerly.id})`, '');
+  return { name: componentName({ name: withoutId, id: formerly.id }), formerly: componentName(formerly) };
+}
+
+/** The name of a component, followed by the identifier that the BMC assigns to it. */
+const componentName = ({ id, name }: { readonly id: string; readonly name: string }): string =>
   id === name ? name : `${name} (${id})`;

@@ -1,6 +1,6 @@
 import type { HasSeen } from '../../engine/insight.ts';
-import { type BmcFacts, bmcFacts } from '../../sources/bmc/facts.ts';
-import { componentName, INSTALLED_SUPPLY, reportsHealth } from '../inventories/bmc-things.ts';
+import { type BmcFacts, bmcFacts, isSupplyDown } from '../../sources/bmc/facts.ts';
+import { hasSeenSupply, INSTALLED_SUPPLY, reportsHealth } from '../inventories/bmc-things.ts';
 import { thingOf } from '../things.ts';
 import type { Service, Survey } from './service.ts';
 import { unitsIn } from './service.ts';
@@ -26,10 +26,7 @@ export const removedSupplies = (
   target: string,
   hasSeen: HasSeen,
 ): readonly PowerSupply[] =>
-  powerSupplies.filter(
-    (supply) =>
-      !isInstalled(supply) && hasSeen({ source: 'bmc', target, kind: INSTALLED_SUPPLY, name: componentName(supply) }),
-  );
+  powerSupplies.filter((supply) => !isInstalled(supply) && hasSeenSupply(supply, INSTALLED_SUPPLY, target, hasSeen));
 
 /**
  * Lists only the power supplies that are or were installed, because BMCs also list slots that were always empty. A
@@ -44,10 +41,7 @@ function listSupplies(bmc: Partial<BmcFacts>, owner: string, removedCount: numbe
   const active = installed.filter(({ isOff }) => !isOff);
   if (active.length === 0 || !active.every(reportsHealth)) return [];
   if (powerOn === false && active.length < installed.length) return [];
-  const working = active.filter(
-    ({ hasConfigurationError, hasFailed, isInputLost, isInputOutOfRange }) =>
-      !(hasFailed || isInputLost || isInputOutOfRange || hasConfigurationError),
-  );
+  const working = active.filter((supply) => !isSupplyDown(supply));
   const current = working.length;
   const minimum = minimumFromSensors('power_supply', redundancies, current) ?? countRequired(working, peakWatts);
   const units = unitsIn(
@@ -74,19 +68,18 @@ function countRequired(supplies: readonly PowerSupply[], watts: number): number 
 /**
  * Lists the fans with a reading. Unused fan headers have no reading, and many BMCs report a removed fan in the same
  * way. A fan works unless its speed is critical. Without a redundancy sensor, the loss of one fan is tolerated. Returns
- * nothing while the server is off.
+ * nothing while the server is off. The fan of a power supply doesn't count, because it only cools that supply.
  */
 function listFans(
   { failedFans = [], fans = [], powerOn, redundancies = [] }: Partial<BmcFacts>,
   owner: string,
 ): Service[] {
-  const present = fans.filter(({ health }) => health !== 'absent');
+  const present = fans.filter(({ health, supply }) => health !== 'absent' && !supply);
   // A fan without a state counts as working if its speed is above 0.
   const isUnknown = present.some(({ health, hasSpeed }) => health === undefined && !hasSpeed);
   if (present.length === 0 || powerOn === false || isUnknown) return [];
   const failed = present.filter(({ health = 'ok' }) => health !== 'ok' && health !== 'noncritical');
-  const keyOf = (fan: (typeof fans)[number]) =>
-    fans.some((other) => other !== fan && other.name === fan.name) ? fan.number : physicalFanOf(fan.name);
+  const keyOf = ({ name, number, shared }: (typeof fans)[number]) => (shared?.fanName ? number : physicalFanOf(name));
   const failedKeys = new Set([...failed.map(keyOf), ...failedFans.map(physicalFanOf)]);
   const all = [...new Set(present.map(keyOf))];
   const units = unitsIn(

@@ -9,6 +9,8 @@ export type AnalogParameters = Readonly<NonNullable<ReturnType<typeof decodeAnal
 
 export interface Sensor {
   readonly name: string;
+  /** Set if `name` differs from the one that the specification derives from a shared record. */
+  readonly specifiedName?: string;
   readonly number: number;
   readonly lun: number;
   /** Owner of the sensor: 20h is the BMC, and odd ids are system software. */
@@ -73,18 +75,31 @@ export const decodeCompactSensors = (record: Buffer): Sensor[] =>
 export const decodeEventOnlySensors = (record: Buffer): Sensor[] =>
   expandRecord(decodeCommon(record, 16, 10, 0), record.readUInt8(12), record.readUInt8(13));
 
-/** One record can describe several sensors (§43.2). They get consecutive numbers and a name suffix each. */
+/**
+ * One record can describe several sensors (§43.2). They get consecutive numbers and a name suffix each. Dell names such a
+ * record after its first bay instead, so the fourth sensor of "Drive 15" is "Drive 18", and not "Drive 153".
+ */
 function expandRecord(sensor: Sensor, sharing: number, modifier: number): Sensor[] {
   const count = sharing & 0x0f;
   if (count <= 1) return [sensor];
   const usesLetters = ((sharing >> 4) & 0x03) === 1;
   const firstSuffix = modifier & 0x7f;
-  return Array.from({ length: count }, (_, index) => ({
-    ...sensor,
-    number: (sensor.number + index) & 0xff,
-    entityInstance: sensor.entityInstance + ((modifier & 0x80) !== 0 ? index : 0),
-    name: `${sensor.name}${usesLetters ? letterSuffix(firstSuffix + index) : firstSuffix + index}`,
-  }));
+  const firstBay = usesLetters || firstSuffix > 0 ? undefined : /(?<= )\d+$/.exec(sensor.name);
+  return Array.from({ length: count }, (_, index) => {
+    const specifiedName = `${sensor.name}${usesLetters ? letterSuffix(firstSuffix + index) : firstSuffix + index}`;
+    const expanded = {
+      ...sensor,
+      number: (sensor.number + index) & 0xff,
+      entityInstance: sensor.entityInstance + ((modifier & 0x80) !== 0 ? index : 0),
+      name: specifiedName,
+    };
+    if (!firstBay) return expanded;
+    return {
+      ...expanded,
+      name: `${sensor.name.slice(0, firstBay.index)}${Number(firstBay[0]) + index}`,
+      specifiedName,
+    };
+  });
 }
 
 /** 0 is A, 25 is Z, 26 is AA. */

@@ -40,6 +40,17 @@ export const pathOf = (resource: Resource): string | undefined => textOf(resourc
 /** Normalizes a path for comparisons, because links to one resource can differ in case and in a trailing slash. */
 export const pathKeyOf = (path = ''): string => path.toLowerCase().replace(/\/+$/, '');
 
+/** The label or bay number of a part on the chassis. `LocationOrdinalValue` is not one, because it can count from 0. */
+export function placeOf(resource: Resource): string | undefined {
+  const location = objectOf(objectOf(resource, 'Location'), 'PartLocation');
+  const oem = objectOf(resource, 'Oem');
+  const bayNumber = numberOf(objectOf(oem, 'Hpe'), 'BayNumber') ?? numberOf(objectOf(oem, 'Hp'), 'BayNumber');
+  return bayNumber?.toString() ?? textOf(location, 'ServiceLabel') ?? textOf(resource, 'Socket');
+}
+
+/** Like `pathKeyOf`, for a link to an entry within a resource. HPE omits the slash after `#`. */
+export const entryKeyOf = (path: string): string => pathKeyOf(path).replace(/\/?#\/?/, '#');
+
 /** From best to worst (DSP2046, Resource.Health), in lower case. */
 export const healths = ['ok', 'warning', 'critical'] as const;
 export type Health = (typeof healths)[number];

@@ -3,9 +3,11 @@ import type { CertificateFacts } from '../../protocols/tls/certificate-facts.ts'
 import type { Component, HealthState, PowerSupply, SensorReport } from './hardware/hardware.ts';
 import type { DatedEntry } from './hardware/recent-log.ts';
 
+export { isSupplyDown } from './hardware/hardware.ts';
+export type { Part } from './hardware/part-identifier.ts';
 export type { DatedEntry, LogFault } from './hardware/recent-log.ts';
-
 export { isPartOf, isUnhealthy } from './hardware/redfish-duplicates.ts';
+export { namesSupply } from './hardware/supply-sensors.ts';
 
 /** Facts of one BMC. Missing fields are unknown. */
 export interface BmcFacts {
@@ -47,25 +49,23 @@ export interface BmcFacts {
   readonly airCelsius: number;
   /** Worst state of the temperatures, fans, voltages and other readings. */
   readonly worstSensorState: HealthState;
-  /** Fans and other sensors with a reading that are beyond a limit. */
+  /** Fans and other sensors with a reading that are beyond a limit, except for `unpoweredSensors`. */
   readonly faultySensors: readonly FaultySensor[];
+  /** Fans and other sensors with a reading whose supply is down. */
+  readonly unpoweredSensors: readonly Pick<SensorReport, 'name' | 'number' | 'shared' | 'supply'>[];
   /** Drives, memory, processors and other components with a health state. */
   readonly components: readonly Component[];
 }
 
 export interface FaultySensor
-  extends Pick<SensorReport, 'name' | 'number' | 'quantity' | 'unit' | 'value' | 'thresholds'> {
+  extends Pick<SensorReport, 'name' | 'number' | 'quantity' | 'unit' | 'value' | 'thresholds' | 'shared' | 'supply'> {
   readonly health: Exclude<HealthState, 'ok' | 'absent'>;
-  /** Whether another sensor of the BMC has the same name. Name and number together are unique. */
-  readonly isNameShared?: boolean;
 }
 
-interface SensorStateFacts {
+interface SensorStateFacts extends Pick<SensorReport, 'shared' | 'supply' | 'component'> {
   readonly sensor: string;
   /** Number of the sensor in the BMC. */
   readonly number: string;
-  /** Set if another discrete sensor has the same number, which happens on boards with several controllers. */
-  readonly isNumberShared?: true;
   readonly states: readonly string[];
   /** Type of the sensor: `fan`, `power_supply`, … */
   readonly kind?: string;
@@ -75,10 +75,7 @@ interface SensorStateFacts {
   readonly reportsPresence: boolean;
 }
 
-interface FanFacts {
-  readonly name: string;
-  /** Number of the sensor in the BMC. */
-  readonly number: string;
+interface FanFacts extends Pick<SensorReport, 'name' | 'number' | 'shared' | 'supply'> {
   /** Whether the BMC reports a speed for the fan. If `health` is missing, a speed of 0 counts as no speed. */
   readonly hasSpeed: boolean;
   /** Missing if the BMC does not report it. */

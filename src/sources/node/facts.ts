@@ -2,7 +2,7 @@ import { defineFacts } from '../../engine/insight.ts';
 import type { NodeFacts } from '../../protocols/node-exporter/facts.ts';
 import { SMART_PACKAGES } from '../../protocols/node-exporter/smart/remedies.ts';
 
-export { controllerOf, isVirtualDrive, wwnOf } from '../../protocols/drive.ts';
+export { controllerOf, describeBay, isVirtualDrive, wwnOf } from '../../protocols/drive.ts';
 export { type FilesystemFacts, type NodeFacts, WRITABLE_DISK } from '../../protocols/node-exporter/facts.ts';
 export type { SmartDrive } from '../../protocols/node-exporter/smart/host-drives.ts';
 export { INSTALL_SMART_COLLECTORS, unlistedDrive } from '../../protocols/node-exporter/smart/remedies.ts';

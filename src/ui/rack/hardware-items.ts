@@ -1,5 +1,5 @@
 import { describeReading } from '../../checks/hardware/sensor-reading.ts';
-import { componentThing, fanThing, isFan, sensorThing } from '../../checks/hardware/servers.ts';
+import { componentThing, fanThing, isFan, sensorName, sensorThing } from '../../checks/hardware/servers.ts';
 import { supplyStateText } from '../../checks/hardware/supplies.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { thingOf } from '../../model/things.ts';
@@ -21,15 +21,13 @@ export function hardwareItems(facts: FactsView): ReadonlyMap<string, readonly St
 }
 
 const supplyItems = ({ powerSupplies = [] }: Partial<BmcFacts>, member: string): StatelessItem[] =>
-  powerSupplies.map((supply, index) => {
-    const { id, inputWatts, name } = supply;
-    // Some vendors use the same name for all supplies.
-    const isNameShared = powerSupplies.some((other) => other !== supply && other.name === name);
+  powerSupplies.map((supply) => {
+    const { formerly, id, inputWatts, name, place = '' } = supply;
     return {
       thing: thingOf('supply', member, id),
       kind: 'supply',
-      label: isNameShared ? `PSU ${index + 1}` : name,
-      name: `power supply ${isNameShared ? `${name} ${id}` : name} of ${member}`,
+      label: formerly && /^\d+$/.test(place) ? `PSU ${place}` : name,
+      name: `power supply ${name} of ${member}`,
       status: supplyStateText(supply),
       details: [['Input', inputWatts === undefined ? undefined : `${Math.round(inputWatts)} W`]],
     };
@@ -38,12 +36,12 @@ const supplyItems = ({ powerSupplies = [] }: Partial<BmcFacts>, member: string):
 const fanItems = ({ fans = [], powerOn }: Partial<BmcFacts>, member: string): StatelessItem[] =>
   fans
     .filter(({ health }) => health !== 'absent')
-    .map(({ health, name, number, hasSpeed }) => ({
-      thing: fanThing({ bmc: { fans }, owner: member }, { name, number }),
+    .map((fan) => ({
+      thing: fanThing(member, fan),
       kind: 'fan',
-      label: name,
-      name: `fan ${name} of ${member}`,
-      status: powerOn === false ? 'off' : (health ?? (hasSpeed ? 'ok' : 'unknown')),
+      label: fan.name,
+      name: `fan ${sensorName(fan)} of ${member}`,
+      status: powerOn === false || fan.supply?.isDown ? 'off' : (fan.health ?? (fan.hasSpeed ? 'ok' : 'unknown')),
     }));
 
 /** Sensors other than fans are only drawn while they are beyond a limit. */
@@ -54,7 +52,7 @@ const sensorItems = (bmc: Partial<BmcFacts>, member: string): StatelessItem[] =>
       thing: sensorThing(member, sensor),
       kind: 'component',
       label: sensor.name,
-      name: `sensor ${sensor.name} of ${member}`,
+      name: `sensor ${sensorName(sensor)} of ${member}`,
       status: sensor.health,
       details: [
         ['Number', sensor.number],

@@ -1,4 +1,4 @@
-import { fanThing, sensorThing } from '../../checks/hardware/servers.ts';
+import { fanOrSensorThing } from '../../checks/hardware/servers.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import type { SwitchFacts } from '../../sources/switch/facts.ts';
@@ -14,8 +14,8 @@ export const formatCelsius = (value: number) => `${Math.round(value)} °C`;
 
 const quantities = [
   { family: 'bmc_temperature_celsius', format: formatCelsius },
-  { family: 'bmc_fan_speed_rpm', format: (value: number) => `${formatCount(value)} rpm`, isFan: true },
-  { family: 'bmc_fan_speed_ratio', format: (value: number) => `${Math.round(100 * value)} %`, isFan: true },
+  { family: 'bmc_fan_speed_rpm', format: (value: number) => `${formatCount(value)} rpm` },
+  { family: 'bmc_fan_speed_ratio', format: (value: number) => `${Math.round(100 * value)} %` },
   { family: 'bmc_power_watts', format: (value: number) => `${formatCount(value)} W` },
   { family: 'bmc_current_amperes', format: (value: number) => `${value.toFixed(1)} A` },
   { family: 'bmc_voltage_volts', format: (value: number) => `${value.toFixed(2)} V` },
@@ -48,7 +48,7 @@ export function serverSensorRows(page: Page, member: string): readonly SensorRow
     listSamples(snapshot, 'bmc_sensor_threshold', ['sensor', 'number', 'threshold']),
     ({ labels }) => `${labels.number} ${labels.sensor}`,
   );
-  const rows = quantities.flatMap(({ family, format, isFan }) =>
+  const rows = quantities.flatMap(({ family, format }) =>
     listSamples(snapshot, family, ['sensor', 'number']).map(({ labels: { number, sensor: name }, value }) => {
       const own = thresholds.get(`${number} ${name}`) ?? [];
       const limits = (side: string) =>
@@ -56,9 +56,7 @@ export function serverSensorRows(page: Page, member: string): readonly SensorRow
       const [lower, upper] = [Math.max(...limits('lower')), Math.min(...limits('upper'))].map((limit) =>
         Number.isFinite(limit) ? limit : undefined,
       );
-      const thing = isFan
-        ? fanThing({ bmc: bmc?.facts ?? {}, owner: member }, { name, number })
-        : sensorThing(member, { name, number });
+      const thing = fanOrSensorThing(bmc?.facts ?? {}, member, { name, number });
       const word = bmc?.facts.faultySensors?.find((one) => one.name === name && one.number === number)?.health;
       const look = page.states.of(thing);
       return {
@@ -67,7 +65,7 @@ export function serverSensorRows(page: Page, member: string): readonly SensorRow
         format,
         lower,
         upper,
-        status: { look, word: word ?? 'ok' },
+        status: { look, word: word ?? (look === 'off' ? 'no power' : 'ok') },
       };
     }),
   );

@@ -1,6 +1,6 @@
 import { awaitsFirstRead, type WatchedTarget } from '../../checks/check.ts';
 import { type DatedFinding, findingKey, isWorse } from '../../checks/finding.ts';
-import { type Acceptance, type AcceptanceList, isFaultOf, isInForce, revoked } from './acceptance.ts';
+import { type Acceptance, type AcceptanceList, covers, isFaultOf, isInForce, revoked } from './acceptance.ts';
 import type { AcceptanceLines } from './files.ts';
 import { findByName } from './select.ts';
 
@@ -12,6 +12,8 @@ export interface Situation {
   readonly isRebooting?: boolean;
   /** The keys of the accepted outages that have been healthy for long enough. */
   readonly recovered?: ReadonlySet<string>;
+  /** The ids that an earlier release gave to several things at once, and that are no longer in use. */
+  readonly formerlyShared?: ReadonlySet<string>;
 }
 
 /**
@@ -57,6 +59,7 @@ interface Outcome {
 }
 
 function settleOne(acceptance: Acceptance, finding: DatedFinding | undefined, situation: Situation): Outcome {
+  if (situation.formerlyShared?.has(acceptance.thing)) return settleShared(acceptance, situation);
   const { heirs, unread } = findRenamed(acceptance, situation);
   if (finding) return { heirs, settled: { ...narrow(acceptance, finding), unread } };
   const named = acceptance.state === undefined && heirs.length === 0 ? findNamed(acceptance, situation) : [];
@@ -64,6 +67,16 @@ function settleOne(acceptance: Acceptance, finding: DatedFinding | undefined, si
   // An ambiguous name must not wait until one of its findings is left.
   return { heirs: named.length === 1 ? named : heirs, settled: { ...acceptance, unread: [], isReplaced: true } };
 }
+
+/** The user has seen one fault. If several parts have that fault now, nobody can tell which of them was accepted. */
+function settleShared(acceptance: Acceptance, { findings, nowMs }: Situation): Outcome {
+  const renamed = findings.filter((finding) => wasFiledUnder(finding, acceptance));
+  const isCovered = renamed.length === 1 && renamed.every((heir) => covers(acceptance, heir, nowMs));
+  return { heirs: isCovered ? renamed : [], settled: { ...acceptance, unread: [], isReplaced: true } };
+}
+
+const wasFiledUnder = ({ formerId }: DatedFinding, acceptance: Acceptance): boolean =>
+  formerId !== undefined && findingKey(formerId) === findingKey(acceptance);
 
 /** Limits the acceptance to the state and the items that are first seen. */
 function narrow(acceptance: Acceptance, { isPending, isUnconfirmed, items, state }: DatedFinding): Acceptance {
@@ -90,8 +103,7 @@ function findNamed({ check, thing }: Acceptance, { findings }: Situation): reado
 function findRenamed(acceptance: Acceptance, { findings, previousFindings, targets }: Situation) {
   const { unread: before } = acceptance;
   if (before?.length === 0) return { heirs: [], unread: before };
-  const key = findingKey(acceptance);
-  const renamed = findings.filter(({ formerId }) => formerId && findingKey(formerId) === key);
+  const renamed = findings.filter((finding) => wasFiledUnder(finding, acceptance));
   if (before === undefined) return { heirs: renamed, unread: renamed.length > 0 ? [] : targets.flatMap(listUnread) };
   const { hasFirstRead, unread } = followReads(new Set(before), targets);
   const heirs = hasFirstRead ? renamed.filter((heir) => !previousFindings.some(({ key }) => key === heir.key)) : [];

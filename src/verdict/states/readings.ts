@@ -1,4 +1,5 @@
 import type { DatedFinding } from '../../checks/finding.ts';
+import { listUnpoweredThings } from '../../checks/hardware/servers.ts';
 import type { FactsOf, FactsView } from '../../engine/insight.ts';
 import { backendsOf } from '../../model/backends.ts';
 import { type BridgeDnsCondition, bridgeDnsByServer } from '../../model/bridge-dns.ts';
@@ -105,6 +106,7 @@ export const listIdle = (facts: FactsView): readonly Thing[] => [
   ),
   ...currentList(facts, cephFacts, 'osds').flatMap((osd) => (isOsdUp(osd) ? [] : thingOf('osd', osd.id))),
   ...listSilentBridgeDns(facts, ['stopped', 'outdated']),
+  ...listUnpoweredThings(facts),
 ];
 
 /** What the cluster and its BMC say about a server. */

@@ -1,7 +1,6 @@
 import { emitKnown, gauge } from '../../../engine/metric.ts';
 import { type BmcCollector, trackUnread } from '../target.ts';
 
-/** `id` is the identifier that the BMC assigns. It is needed because the name in `psu` is not always unique. */
 const labels = ['member', 'psu', 'id'] as const;
 
 /** The keys are properties of `PowerSupply`. */

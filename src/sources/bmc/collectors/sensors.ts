@@ -1,6 +1,7 @@
-import { type Emit, emitState, gauge } from '../../../engine/metric.ts';
-import type { BmcFacts, FaultySensor } from '../facts.ts';
+import { type Emit, emitState, gauge, info } from '../../../engine/metric.ts';
+import type { BmcFacts } from '../facts.ts';
 import { healthStates, type Quantity, type SensorReport } from '../hardware/hardware.ts';
+import { toSensorFacts } from '../sensor-facts.ts';
 import { type BmcCollector, trackUnread } from '../target.ts';
 
 const labels = ['member', 'sensor', 'number'] as const;
@@ -32,6 +33,10 @@ const discreteState = gauge('bmc_discrete_state', {
   help: '1 if this state of a discrete sensor is asserted, 0 if not.',
   labels: [...labels, 'state'],
 });
+const unpowered = info('bmc_sensor_unpowered_info', {
+  help: 'A sensor of a power supply that delivers no power, so that its state is not a fault of its own.',
+  labels,
+});
 const skipped = gauge('bmc_sensors_skipped', {
   help: 'Number of sensors that are not exposed, by reason.',
   labels: ['member', 'reason'],
@@ -45,7 +50,16 @@ const inlet = gauge('bmc_inlet_temperature_celsius', {
 export const sensors: BmcCollector = {
   name: 'sensors',
   help: 'All sensors with readings, thresholds and states.',
-  metrics: [...Object.values(quantityMetrics), inlet, otherValue, thresholdValue, sensorState, discreteState, skipped],
+  metrics: [
+    ...Object.values(quantityMetrics),
+    inlet,
+    otherValue,
+    thresholdValue,
+    sensorState,
+    discreteState,
+    unpowered,
+    skipped,
+  ],
   entryKeys: { fans: ['name', 'number'] },
   async collect({ client: { bmc, member }, emit, reportItemError, reportUnread, signal }) {
     const unread = trackUnread(reportUnread);
@@ -55,8 +69,10 @@ export const sensors: BmcCollector = {
     const inletValues = scan.sensors.flatMap(({ isInlet, value }) => (isInlet && value !== undefined ? [value] : []));
     if (inletValues.length > 0) emit(inlet, { member }, Math.min(...inletValues));
     for (const [reason, count] of Object.entries(scan.skipped)) emit(skipped, { member, reason }, count);
+    const facts = toSensorFacts(scan.sensors);
+    for (const { name: sensor, number } of facts.unpoweredSensors ?? []) emit(unpowered, { member, sensor, number }, 1);
     return {
-      ...readFacts(scan.sensors),
+      ...facts,
       ...airTemperature(scan.sensors, inletValues),
       unreadSensors: unread.names,
     };
@@ -89,64 +105,4 @@ function airTemperature(reports: readonly SensorReport[], inletValues: readonly 
   const systemSensor = reports.find(({ name, quantity }) => quantity === 'temperature' && /^system\b/i.test(name));
   const celsius = inletValues.length > 0 ? Math.min(...inletValues) : systemSensor?.value;
   return celsius === undefined ? {} : { airCelsius: Math.round(celsius) };
-}
-
-/** Matches the states of IPMI's generic event type 0Bh (redundancy). */
-const isRedundancy = (state: string): boolean => /redundan|insufficient_resources/.test(state);
-
-/** Fan sensors without a quantity only report redundancy or presence, so they do not count as fans. */
-const isFan = ({ kind, quantity }: SensorReport): boolean => kind === 'fan' && quantity !== undefined;
-
-const listFaultySensors = (reports: readonly SensorReport[]): readonly FaultySensor[] =>
-  reports.flatMap((report) => {
-    if (report.health === undefined || report.health === 'ok' || report.health === 'absent') return [];
-    if (report.states.length > 0 && !isFan(report)) return [];
-    const { entity: _entity, isInlet: _isInlet, kind: _kind, states: _states, ...sensor } = report;
-    const isNameShared = reports.some((other) => other !== report && other.name === report.name);
-    return [{ ...sensor, health: report.health, isNameShared }];
-  });
-
-function readFacts(reports: readonly SensorReport[]): Partial<BmcFacts> {
-  // Ignores discrete sensors, because the components that they monitor have their own checks.
-  const healths = reports.flatMap(({ health, states }) =>
-    health && health !== 'absent' && states.length === 0 ? [health] : [],
-  );
-  const worst = healths.toSorted((a, b) => healthStates.indexOf(b) - healthStates.indexOf(a))[0];
-  return {
-    fans: reports.filter(isFan).map(({ health, name, number, value = -1 }) =>
-      // A speed of 0 is valid if the BMC also reports a health state, because fans may stop while the server is cool.
-      ({ name, number, ...(health ? { health } : {}), hasSpeed: health ? value >= 0 : value > 0 }),
-    ),
-    failedFans: reports.flatMap(({ health, kind, name, quantity }) =>
-      kind === 'fan' && !quantity && (health === 'critical' || health === 'nonrecoverable') ? name : [],
-    ),
-    faultySensors: listFaultySensors(reports),
-    redundancies: reports.flatMap(({ kind, name, states }) =>
-      states.flatMap((state) =>
-        state.isAsserted && isRedundancy(state.name) ? [{ sensor: name, kind, state: state.name }] : [],
-      ),
-    ),
-    sensorStates: reports.flatMap(({ health, kind, name: sensor, number, states }) => {
-      const asserted = states.flatMap(({ isAsserted, name }) => (isAsserted ? [name] : []));
-      const reportsPresence = states.some(({ name }) => name === 'presence_detected' || name === 'drive_presence');
-      if (asserted.length === 0) return [];
-      const isNumberShared = reports.some(
-        (other) => other.number === number && other.name !== sensor && other.states.length > 0,
-      );
-      const isUnhealthy = health !== undefined && health !== 'ok' && health !== 'absent';
-      return [
-        {
-          sensor,
-          number,
-          kind,
-          states: asserted,
-          reportsPresence,
-          isUnhealthy,
-          ...(isNumberShared && { isNumberShared }),
-        },
-      ];
-    }),
-    hasIntrusionSensor: reports.some(({ states }) => states.some(({ name }) => name === 'general_chassis_intrusion')),
-    ...(worst ? { worstSensorState: worst } : {}),
-  };
 }

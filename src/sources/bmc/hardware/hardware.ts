@@ -2,6 +2,7 @@ import type { DriveReport } from '../../../protocols/drive.ts';
 import type { SelGroup } from '../../../protocols/ipmi/sel-contents.ts';
 import type { LogSeverity } from '../../../protocols/redfish/event-log.ts';
 import type { ServerCertificate } from '../../../protocols/tls/server-certificate.ts';
+import type { Part, SharedKeys } from './part-identifier.ts';
 import type { DatedEntry } from './recent-log.ts';
 
 /**
@@ -79,8 +80,13 @@ export interface SensorReport {
   readonly name: string;
   /** Number of the sensor in the BMC. Unlike the id of the SDR record, it does not change with firmware updates. */
   readonly number: string;
-  /** Identifier of the monitored component. In IPMI, it is the entity id and instance, such as `10.1`. */
-  readonly entity?: string;
+  readonly shared?: SharedKeys | undefined;
+  /** Set if the BMC assigns the sensor to a power supply. Compare it with `PowerSupply.entity`. */
+  readonly supplyEntity?: string | undefined;
+  /** Set if the sensor measures a power supply, or may do so. */
+  readonly supply?: SupplyOfSensor | undefined;
+  /** The component whose health is the state of this sensor. */
+  readonly component?: Pick<Component, 'kind' | 'id'> | undefined;
   /** Sensor type, named as in the IPMI specification: `temperature`, `fan`, `power_supply`. */
   readonly kind: string;
   readonly quantity?: Quantity;
@@ -93,6 +99,13 @@ export interface SensorReport {
   readonly thresholds: Readonly<Partial<Record<ThresholdLabel, number>>>;
   /** All supported states of a discrete sensor, and whether they are asserted. */
   readonly states: readonly { readonly name: string; readonly isAsserted: boolean }[];
+}
+
+export interface SupplyOfSensor {
+  /** The ids of all supplies that it may be. */
+  readonly ids: readonly string[];
+  /** Whether the sensor's state says nothing new, because the supply delivers no power. */
+  readonly isDown: boolean;
 }
 
 /** With `others`, the list was not read to its end. */
@@ -114,13 +127,9 @@ export interface Chassis {
 
 type ChassisFault = 'power_overload' | 'power_interlock' | 'power' | 'power_control' | 'drive' | 'cooling';
 
-export interface PowerSupply {
-  /** Name that the vendor assigned, which is not always unique. */
-  readonly name: string;
-  /** Unique identifier that the BMC assigns. */
-  readonly id: string;
-  /** For a supply with several sensors: the supplies that earlier releases reported for them. */
-  readonly aliases?: readonly { readonly name: string; readonly id: string }[];
+export interface PowerSupply extends Part {
+  /** How the BMC's sensors refer to it: an IPMI entity such as `10.1`, or a Redfish path. */
+  readonly entity?: string | undefined;
   readonly isPresent?: boolean;
   /** Whether it delivers no power although no fault is reported, for example because it was disabled. */
   readonly isOff?: boolean;
@@ -135,12 +144,19 @@ export interface PowerSupply {
   readonly inputVolts?: number;
 }
 
+/** A predicted failure doesn't count, and neither does an unknown state. */
+export const isSupplyDown = (supply: PowerSupply): boolean =>
+  supply.isPresent === false ||
+  Boolean(
+    supply.isOff || supply.hasFailed || supply.isInputLost || supply.isInputOutOfRange || supply.hasConfigurationError,
+  );
+
 /**
- * Keeps only `id` and `name` if the BMC reports all supplies as absent, as some BMCs do while the server is off. Such a
+ * Omits the presence if the BMC reports all supplies as absent, as some BMCs do while the server is off. Such a
  * report cannot be true, because a reachable BMC gets power from one of the supplies.
  */
 export const omitImplausibleAbsence = (supplies: PowerSupply[]): PowerSupply[] =>
-  supplies.some(({ isPresent }) => isPresent !== false) ? supplies : supplies.map(({ id, name }) => ({ id, name }));
+  supplies.some(({ isPresent }) => isPresent !== false) ? supplies : supplies.map(({ isPresent, ...supply }) => supply);
 
 export interface EventLog {
   readonly entries: number;
@@ -178,12 +194,8 @@ export type ComponentKind =
 export const componentHealthStates = ['ok', 'warning', 'critical', 'absent'] as const;
 export type ComponentHealth = (typeof componentHealthStates)[number];
 
-export interface Component {
+export interface Component extends Part {
   readonly kind: ComponentKind;
-  /** Name that the vendor assigned, which is not always unique. */
-  readonly name: string;
-  /** Identifier that the BMC assigns, unique among components of this kind. */
-  readonly id: string;
   /** Missing if the BMC does not report it. */
   readonly health?: ComponentHealth;
   /** Only for network ports. */
@@ -198,10 +210,6 @@ export interface Component {
   readonly drive?: Pick<DriveReport, 'sizeBytes' | 'wwn' | 'smart'>;
   /** For an unhealthy controller or volume: the ids, or the starts of the ids, of the parts that can explain it. */
   readonly partIds?: readonly string[];
-  /** Set if the component is only listed while this field of its status is bad. */
-  readonly listedFor?: 'health' | 'rollup';
-  /** Ids and names of the same component in other Redfish collections. */
-  readonly aliases?: readonly { readonly id: string; readonly name: string }[];
 }
 
 /** Counters of the communication with one BMC. */
@@ -215,36 +223,3 @@ export interface Traffic {
 
 /** Matches the names that vendors use for inlet temperature sensors. */
 export const isInletName = (name: string): boolean => /inlet|intake|ambient/i.test(name);
-
-/** Appends `#2`, `#3` and so on to the id of items that have the same id and key as an earlier item. */
-export const withUniqueIds = <T extends { readonly id: string }>(
-  items: readonly T[],
-  keyOf: (item: T) => string,
-): T[] =>
-  changeDuplicates(
-    items,
-    (item) => `${keyOf(item)} ${item.id}`,
-    (item, count) => ({ ...item, id: `${item.id}#${count}` }),
-  );
-
-/** Appends the entity and a counter to `number` if a sensor has the same name and `number` as an earlier one. */
-export const withUniqueNumbers = (sensors: readonly SensorReport[]): SensorReport[] =>
-  changeDuplicates(
-    sensors,
-    ({ name, number }) => `${name} ${number}`,
-    (sensor, count) => ({ ...sensor, number: `${sensor.number}@${sensor.entity ?? ''}#${count}` }),
-  );
-
-/** @param change called for the second and later items with the same key; `count` is 2 for the second item */
-function changeDuplicates<T>(
-  items: readonly T[],
-  keyOf: (item: T) => string,
-  change: (item: T, count: number) => T,
-): T[] {
-  const counts = new Map<string, number>();
-  return items.map((item) => {
-    const count = (counts.get(keyOf(item)) ?? 0) + 1;
-    counts.set(keyOf(item), count);
-    return count === 1 ? item : change(item, count);
-  });
-}

@@ -23,7 +23,6 @@ import {
   type Component,
   type EventLog,
   type Identity,
-  omitImplausibleAbsence,
   omitZeroWatts,
   type PowerSupply,
   type ReportItemError,
@@ -31,12 +30,9 @@ import {
   type SensorScan,
   type ServerPower,
   type Traffic,
-  withUniqueIds,
 } from './hardware.ts';
 import { EventJudge } from './ipmi-events.ts';
-import { isComponentSensor, toComponent } from './ipmi-sensor.ts';
 import { type IpmiSensorOptions, IpmiSensorReader } from './ipmi-sensor-reader.ts';
-import { isPowerSupplySensor, supplyNamesOf, toPowerSupplies } from './ipmi-supplies.ts';
 import { RecentLog } from './recent-log.ts';
 
 export interface IpmiBmcOptions extends Omit<IpmiClientOptions, keyof IpmiSensorOptions>, IpmiSensorOptions {
@@ -92,7 +88,7 @@ export class IpmiBmc implements Bmc {
   }
 
   async sensors(signal: AbortSignal): Promise<SensorScan> {
-    return (await this.#sensors.read(signal)).all();
+    return (await this.#sensors.read(signal)).sensors();
   }
 
   async chassis(signal: AbortSignal): Promise<Chassis> {
@@ -112,10 +108,8 @@ export class IpmiBmc implements Bmc {
   }
 
   async powerSupplies(signal: AbortSignal, _?: ReportItemError, reportUnread?: ReportUnread): Promise<PowerSupply[]> {
-    const scan = await this.#sensors.read(signal);
-    const unread = scan.unread(isPowerSupplySensor);
-    reportUnread?.(unread.flatMap(supplyNamesOf));
-    const supplies = omitImplausibleAbsence(toPowerSupplies(scan.reports(isPowerSupplySensor)));
+    const { parts: supplies, unread } = (await this.#sensors.read(signal)).supplies();
+    reportUnread?.(unread);
     // PMBus addresses are matched to supplies by position, which is only correct if the list is complete.
     return this.#options.supermicroPmbus && unread.length === 0 ? this.#addInputPower(supplies, signal) : supplies;
   }
@@ -173,12 +167,10 @@ export class IpmiBmc implements Bmc {
     }
   }
 
-  /** In IPMI, drives, memory and processors only have discrete sensors. */
   async components(signal: AbortSignal, _?: ReportItemError, reportUnread?: ReportUnread): Promise<Component[]> {
-    const scan = await this.#sensors.read(signal);
-    reportUnread?.(scan.unread(isComponentSensor));
-    const components = scan.reports(isComponentSensor).flatMap((sensor) => toComponent(sensor) ?? []);
-    return withUniqueIds(components, ({ kind, name }) => `${kind} ${name}`);
+    const { parts, unread } = (await this.#sensors.read(signal)).components();
+    reportUnread?.(unread);
+    return parts;
   }
 
   async clockOffsetSeconds(signal: AbortSignal): Promise<number | undefined> {

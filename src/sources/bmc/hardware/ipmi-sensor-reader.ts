@@ -10,8 +10,8 @@ import type { Sensor } from '../../../protocols/ipmi/sdr-sensor.ts';
 import type { SelEntry } from '../../../protocols/ipmi/sel.ts';
 import { readSensor, readThresholds, type SensorValue, type Thresholds } from '../../../protocols/ipmi/sensor-value.ts';
 import { runWithSignals } from '../../../protocols/with-timeout.ts';
-import { type SensorReport, type SensorScan, withUniqueNumbers } from './hardware.ts';
-import { toSensorReport } from './ipmi-sensor.ts';
+import { nameOfSensor } from './ipmi-parts.ts';
+import { IpmiScan } from './ipmi-scan.ts';
 
 export interface IpmiSensorOptions {
   readonly clock: Clock;
@@ -34,37 +34,6 @@ const MAX_THRESHOLDS_AGE_MS = 3_600_000;
 const SCAN_TIMEOUT_MS = 600_000;
 /** The result of a scan that takes longer than this is cached for later callers. */
 const SLOW_SCAN_MS = 5000;
-
-export type IpmiScan = ReturnType<typeof createScanResult>;
-
-/**
- * Readings of all sensors from one scan. `SensorReport`s are created on demand, because they are many small objects
- * that the resolved promise of the scan would otherwise keep in memory.
- * @param values readings in the order of the inventory; undefined for sensors that did not answer
- */
-function createScanResult(
-  { sensors, skipped }: Inventory,
-  values: readonly (SensorValue | undefined)[],
-  thresholds: ReadonlyMap<Sensor, Thresholds>,
-) {
-  type Matches = (sensor: Sensor) => boolean;
-  const unread = sensors.filter((_, index) => !values[index]);
-  const reports = (matches: Matches): SensorReport[] =>
-    sensors.flatMap((sensor, index) => {
-      const value = values[index];
-      return value && matches(sensor) ? [toSensorReport(sensor, value, thresholds.get(sensor) ?? {})] : [];
-    });
-  return {
-    reports,
-    /** Names of the matching sensors that have not answered. */
-    unread: (matches: Matches) => unread.filter(matches).map(({ name }) => name),
-    all: (): SensorScan => ({
-      sensors: withUniqueNumbers(reports(() => true)),
-      skipped: { ...skipped, failed: unread.length },
-      ...(unread.length > 0 && { unread: unread.map(({ name }) => name) }),
-    }),
-  };
-}
 
 /** Reads all sensors of a BMC. Caches their records and thresholds. */
 export class IpmiSensorReader {
@@ -133,10 +102,11 @@ export class IpmiSensorReader {
 
   /** The name of the sensor of a log entry, if exactly one matches. */
   nameOf({ kind, sensorNumber }: SelEntry): string | undefined {
-    const matches = this.#inventory?.sensors.filter(
+    const sensors = this.#inventory?.sensors ?? [];
+    const [match, ...others] = sensors.filter(
       ({ number, sensorType }) => number === sensorNumber && sensorTypeName(sensorType) === kind,
     );
-    return matches?.length === 1 ? matches[0]?.name : undefined;
+    return match && others.length === 0 ? nameOfSensor(match, sensors) : undefined;
   }
 
   close(): void {
@@ -146,15 +116,14 @@ export class IpmiSensorReader {
   async #scan(signal: AbortSignal): Promise<IpmiScan> {
     const inventory = await this.#readInventory(signal);
     const { sensors } = inventory;
-    const values = new Array<SensorValue | undefined>(sensors.length).fill(undefined);
+    const values = new Map<Sensor, SensorValue>();
     let failures = 0;
     let nextIndex = 0;
     const runWorker = async () => {
       while (nextIndex < sensors.length) {
-        const index = nextIndex++;
+        const sensor = sensors[nextIndex++] as Sensor;
         try {
-          const sensor = sensors[index] as Sensor;
-          values[index] = await this.#readSensor(sensor, signal);
+          values.set(sensor, await this.#readSensor(sensor, signal));
         } catch (error) {
           // A timeout of one sensor only affects that sensor. If the BMC does not answer, the scan fails.
           if (!this.#client.isOpen || signal.aborted || codeOf(error) === 'forbidden') throw error;
@@ -164,7 +133,7 @@ export class IpmiSensorReader {
     };
     await Promise.all(Array.from({ length: this.#options.window }, runWorker));
     if (failures > 0 && failures === sensors.length) throw new SourceError('unavailable', 'no sensor could be read');
-    return createScanResult(inventory, values, this.#thresholds);
+    return new IpmiScan(inventory, values, this.#thresholds);
   }
 
   async #readSensor(sensor: Sensor, signal: AbortSignal): Promise<SensorValue> {

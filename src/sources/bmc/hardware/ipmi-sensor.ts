@@ -7,8 +7,6 @@ import {
 } from '../../../protocols/ipmi/sdr-sensor.ts';
 import { isThresholdSensor, type SensorValue, type Thresholds } from '../../../protocols/ipmi/sensor-value.ts';
 import {
-  type Component,
-  type ComponentHealth,
   type HealthState,
   healthStates,
   isInletName,
@@ -29,14 +27,15 @@ const thresholdLabels: Readonly<Record<ThresholdName, ThresholdLabel>> = {
 // Sensor types.
 const TEMPERATURE = 0x01;
 const FAN = 0x04;
-const PROCESSOR = 0x07;
 const POWER_SUPPLY = 0x08;
-const MEMORY = 0x0c;
 const DRIVE = 0x0d;
 const ENTITY_PRESENCE = 0x25;
 // Event/reading types.
 const SENSOR_SPECIFIC = 0x6f;
 const PRESENCE = 0x08;
+// Entity ids (table 43-13).
+export const PROCESSOR_ENTITY = 0x03;
+export const SUPPLY_ENTITY = 0x0a;
 
 interface Unit {
   readonly quantity: Quantity;
@@ -65,25 +64,30 @@ const units: Readonly<Record<number, Unit>> = {
 const isInlet = ({ entityId, name, sensorType }: Sensor): boolean =>
   sensorType === TEMPERATURE && (entityId === 0x37 || entityId === 0x40 || isInletName(name));
 
-type Mutable<T> = { -readonly [K in keyof T]: T[K] };
+export const numberOf = ({ lun, number }: Sensor): string => (lun === 0 ? String(number) : `${lun}.${number}`);
+
+/** The entity id and instance, such as `10.1`. */
+export const entityOf = ({ entityId, entityInstance }: Sensor): string => `${entityId}.${entityInstance}`;
+
+export type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /**
  * Converts a sensor's value, states and thresholds to the protocol-independent format. Avoids object spread, because V8
  * would create a hidden class for each object and keep it until the next full garbage collection.
  */
-export function toSensorReport(sensor: Sensor, value: SensorValue, thresholds: Thresholds): SensorReport {
+export function toSensorReport(sensor: Sensor, value: SensorValue, thresholds: Thresholds): Mutable<SensorReport> {
   const unit = sensor.analog && unitOf(sensor, sensor.analog);
   const health = healthOf(sensor, value);
   const report: Mutable<SensorReport> = {
     name: sensor.name,
-    number: sensor.lun === 0 ? String(sensor.number) : `${sensor.lun}.${sensor.number}`,
-    entity: `${sensor.entityId}.${sensor.entityInstance}`,
+    number: numberOf(sensor),
     kind: sensorTypeName(sensor.sensorType),
     thresholds: convertThresholds(thresholds, unit),
     states: statesOf(sensor, value),
   };
   if (health) report.health = health;
   if (isInlet(sensor)) report.isInlet = true;
+  if (sensor.entityId === SUPPLY_ENTITY) report.supplyEntity = entityOf(sensor);
   if (!unit) return report;
   report.quantity = unit.quantity;
   report.unit = unit.unit;
@@ -151,22 +155,4 @@ function statesOf(sensor: Sensor, { isAvailable, states }: SensorValue): SensorR
     const isSupported = name !== '' && (isAsserted || (sensor.readableMask >> offset) & 1);
     return isSupported ? [{ name, isAsserted }] : [];
   });
-}
-
-const componentHealths: Readonly<Record<HealthState, ComponentHealth>> = {
-  ok: 'ok',
-  noncritical: 'warning',
-  critical: 'critical',
-  nonrecoverable: 'critical',
-  absent: 'absent',
-};
-
-export const isComponentSensor = ({ sensorType }: Sensor): boolean =>
-  sensorType === DRIVE || sensorType === MEMORY || sensorType === PROCESSOR;
-
-/** Converts a discrete sensor of a drive, memory module or processor; undefined for other sensors. */
-export function toComponent(sensor: SensorReport): Component | undefined {
-  const { entity: id = '', health, kind, name, quantity } = sensor;
-  if (quantity || !health || (kind !== 'drive' && kind !== 'memory' && kind !== 'processor')) return undefined;
-  return { kind, name, id, health: componentHealths[health] };
 }

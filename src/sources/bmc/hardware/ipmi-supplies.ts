@@ -1,12 +1,17 @@
 import { groupBy } from '../../../engine/list-at.ts';
 import type { Sensor } from '../../../protocols/ipmi/sdr-sensor.ts';
-import { type PowerSupply, type SensorReport, withUniqueIds } from './hardware.ts';
+import type { PowerSupply, SensorReport } from './hardware.ts';
+import { entityOf, numberOf, SUPPLY_ENTITY } from './ipmi-sensor.ts';
+import type { Part } from './part-identifier.ts';
+
+/** A part with the sensors that report its state. */
+export type SensedPart<T = Part> = T & { readonly sensors: readonly [Sensor, ...Sensor[]] };
 
 /**
  * Whether this is a status sensor of a power supply: sensor type 08h, with sensor-specific states. Power sensors (watts)
  * and the redundancy sensor on Dell's boards have the same sensor type, but do not represent a supply.
  */
-export const isPowerSupplySensor = ({ eventReadingType, sensorType }: Sensor): boolean =>
+const isPowerSupplySensor = ({ eventReadingType, sensorType }: Sensor): boolean =>
   sensorType === 0x08 && eventReadingType === 0x6f;
 
 /** The start of a sensor's name that names its supply: `PSU1` of `PSU1 AC Lost`, `PS 2`, `Power Supply 1`. */
@@ -15,41 +20,58 @@ const supplyPrefix = /^(?:PSU?|PWS|P(?:owe|w)r[ _-]?Supply)[ _-]?(\d+)/i;
 /** `PS1 Status` is the sensor of the power supply PS1. */
 const withoutStatus = (name: string): string => name.replace(/[ _-]?status$/i, '') || name;
 
-/** The names that the supply of this sensor can have. */
-export const supplyNamesOf = (sensor: string): readonly string[] => [
-  withoutStatus(sensor),
-  ...(supplyPrefix.exec(sensor)?.slice(0, 1) ?? []),
-];
+const hasSupplyEntity = ({ entityId, entityInstance }: Sensor): boolean =>
+  entityId === SUPPLY_ENTITY && entityInstance > 0;
 
-/** The number in the name, or else the entity if it is a power supply (0Ah). Undefined if neither identifies a supply. */
-const bayOf = ({ entity = '', name }: SensorReport): string | undefined =>
-  supplyPrefix.exec(name)?.[1] ?? (/^10\.[1-9]/.test(entity) ? entity : undefined);
+/** The number in the name, or else the entity if it is a power supply. Undefined if neither identifies a supply. */
+const bayOf = (sensor: Sensor): string | undefined =>
+  supplyPrefix.exec(sensor.name)?.[1] ?? (hasSupplyEntity(sensor) ? entityOf(sensor) : undefined);
 
-const reportsPresence = ({ health, states }: SensorReport): boolean =>
-  health === 'absent' || states.some(({ name }) => name === 'presence_detected');
+const supportsPresence = ({ readableMask }: Sensor): boolean => (readableMask & 0x01) !== 0;
 
 /** Combines the sensors of each physical supply. Sensors with the same name belong to different supplies. */
-export function toPowerSupplies(sensors: readonly SensorReport[]): PowerSupply[] {
-  const keyOf = (sensor: SensorReport) => {
+export function findSupplies(allSensors: readonly Sensor[]): SensedPart<PowerSupply>[] {
+  const sensors = allSensors.filter(isPowerSupplySensor);
+  const keyOf = (sensor: Sensor) => {
     const isNameShared = sensors.some(
       (other) => other !== sensor && other.name === sensor.name && bayOf(other) === bayOf(sensor),
     );
     return (isNameShared ? undefined : bayOf(sensor)) ?? `#${sensors.indexOf(sensor)}`;
   };
-  const described = sensors.filter((sensor) => reportsPresence(sensor) || bayOf(sensor) !== undefined);
-  return withUniqueIds([...groupBy(described, keyOf).values()].map(toPowerSupply), ({ name }) => name);
+  return [...groupBy(sensors, keyOf).values()].map((group) => describeSupply(group as [Sensor, ...Sensor[]]));
 }
 
-function toPowerSupply(sensors: readonly SensorReport[]): PowerSupply {
+function describeSupply(sensors: readonly [Sensor, ...Sensor[]]): SensedPart<PowerSupply> {
+  const withPresence = sensors.filter(supportsPresence);
+  const naming = withPresence.length > 0 ? withPresence : sensors;
+  const [first = sensors[0]] = naming;
+  const entity = entityOf(first);
+  const supply = { name: withoutStatus(first.name), id: entity, entity, sensorNumber: numberOf(first), sensors };
+  // Such a sensor, as Dell's `PSU Mismatch`, only counts as a supply while it reports presence or absence.
+  if (withPresence.length === 0 && bayOf(first) === undefined) return { ...supply, listedFor: 'state' };
+  if (sensors.length === 1) return supply;
+  // Earlier releases had a supply for each sensor that reports presence.
+  const aliases = sensors.map((sensor) => ({ name: withoutStatus(sensor.name), id: entityOf(sensor) }));
+  const prefix = supplyPrefix.exec(first.name)?.[0];
+  if (naming.length === 1 || prefix === undefined) return { ...supply, aliases };
+  // Boards with several sensors for each supply often give all of them the same entity.
+  return { ...supply, name: prefix, id: hasSupplyEntity(first) ? entity : prefix, aliases };
+}
+
+const reportsPresence = ({ health, states }: SensorReport): boolean =>
+  health === 'absent' || states.some(({ name }) => name === 'presence_detected');
+
+/** Adds the state to a supply. Undefined if none of its sensors has answered. */
+export function withSupplyState(supply: PowerSupply, reports: readonly SensorReport[]): PowerSupply | undefined {
+  if (reports.length === 0 || (supply.listedFor && !reports.some(reportsPresence))) return undefined;
   const asserted = new Set(
-    sensors.flatMap(({ states }) => states.flatMap(({ isAsserted, name }) => (isAsserted ? name : []))),
+    reports.flatMap(({ states }) => states.flatMap(({ isAsserted, name }) => (isAsserted ? name : []))),
   );
-  const identity = identify(sensors);
   // Some boards clear the presence bit when they report a fault.
-  if (sensors.some(reportsPresence) && asserted.size === 0) return { ...identity, isPresent: false };
+  if (reports.some(reportsPresence) && asserted.size === 0) return { ...supply, isPresent: false };
   const isInputLost = asserted.has('input_lost') || asserted.has('input_lost_or_out_of_range');
   return {
-    ...identity,
+    ...supply,
     isPresent: true,
     // Supermicro's boards report a failure in addition to the lost input if the power cord is unplugged.
     hasFailed: asserted.has('failure_detected') && !isInputLost,
@@ -57,23 +79,5 @@ function toPowerSupply(sensors: readonly SensorReport[]): PowerSupply {
     isInputLost,
     isInputOutOfRange: asserted.has('input_out_of_range'),
     hasConfigurationError: asserted.has('configuration_error'),
-  };
-}
-
-/** Earlier releases had a supply for each sensor that reports presence. */
-function identify(sensors: readonly SensorReport[]): Pick<PowerSupply, 'id' | 'name' | 'aliases'> {
-  const withPresence = sensors.filter(reportsPresence);
-  const names = (withPresence.length > 0 ? withPresence : sensors).map(({ entity: id = '', name }) => ({
-    name: withoutStatus(name),
-    id,
-  }));
-  const [first = { name: '', id: '' }] = names;
-  if (names.length < 2) return first;
-  const prefix = supplyPrefix.exec(first.name)?.[0];
-  // Boards with several sensors for each supply often give all of them the same entity.
-  return {
-    name: prefix ?? first.name,
-    id: /^10\.[1-9]/.test(first.id) ? first.id : (prefix ?? first.id),
-    aliases: names,
   };
 }

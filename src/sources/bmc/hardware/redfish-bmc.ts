@@ -23,11 +23,13 @@ import {
   type Traffic,
   throwItemError,
 } from './hardware.ts';
+import { PartIdentifier } from './part-identifier.ts';
 import { RecentLog } from './recent-log.ts';
 import { ComponentWalk } from './redfish-component-walk.ts';
 import { judgeRedfishEntry } from './redfish-events.ts';
 import { toPowerSupplies, toServerPower } from './redfish-power.ts';
 import { toSensorReports } from './redfish-sensors.ts';
+import { findSupplyOf } from './supply-sensors.ts';
 
 export interface RedfishBmcOptions extends RedfishOptions {
   /** Timeout of a cycle. */
@@ -68,6 +70,7 @@ export class RedfishBmc implements Bmc {
   /** Reads the resources that are needed in every cycle, through `#pacedConnection`. */
   readonly #pacedReader: RedfishReader;
   readonly #componentWalk: ComponentWalk;
+  readonly #identifier = new PartIdentifier();
   readonly #logs: EventLogs;
   readonly #unjudged: { readonly entry: RedfishEntry; readonly isNew: boolean }[] = [];
   readonly #recent: RecentLog;
@@ -110,9 +113,18 @@ export class RedfishBmc implements Bmc {
 
   async sensors(signal: AbortSignal, reportItemError: ReportItemError = throwItemError): Promise<SensorScan> {
     // Voltages are part of the power resource.
-    const { chassis } = await this.#readTree(signal, ['chassis', 'sensors', 'power'], reportItemError);
-    const { hasSeveralChassis, sensors } = toSensorReports(chassis, this.#hasSeveralChassis);
+    const tree = await this.#readTree(signal, ['chassis', 'sensors', 'power'], reportItemError);
+    const { hasSeveralChassis, sensors: listed } = toSensorReports(tree.chassis, this.#hasSeveralChassis);
     this.#hasSeveralChassis = hasSeveralChassis;
+    const supplies = this.#identifier.identifyParts(toPowerSupplies(tree));
+    const identities = this.#identifier.identifySensors(
+      listed.map(({ kind, name, number }) => ({ name, number, isFan: kind === 'fan', isDiscrete: false })),
+    );
+    const sensors = listed.map((sensor, index) => ({
+      ...sensor,
+      ...identities[index],
+      supply: findSupplyOf(sensor, supplies),
+    }));
     return { sensors, skipped: {} };
   }
 
@@ -133,7 +145,8 @@ export class RedfishBmc implements Bmc {
   }
 
   async powerSupplies(signal: AbortSignal, reportItemError: ReportItemError = throwItemError): Promise<PowerSupply[]> {
-    return toPowerSupplies(await this.#readTree(signal, ['chassis', 'power'], reportItemError));
+    const tree = await this.#readTree(signal, ['chassis', 'power'], reportItemError);
+    return this.#identifier.identifyParts(toPowerSupplies(tree));
   }
 
   async power(signal: AbortSignal, reportItemError: ReportItemError = throwItemError): Promise<ServerPower> {
@@ -169,7 +182,10 @@ export class RedfishBmc implements Bmc {
     // An unread chassis hides its drives. The other collectors report its error.
     if (tree.unreadable.some(({ area, error }) => area === 'chassis' && codeOf(error) !== 'forbidden')) onSkip();
     for (const { path } of tree.unreadable) reportUnread?.([path]);
-    return this.#componentWalk.read(tree, this.#reader, signal, reportItemError, { now, deadline, onSkip });
+    const time = { now, deadline, onSkip };
+    return this.#identifier.identifyParts(
+      await this.#componentWalk.read(tree, this.#reader, signal, reportItemError, time),
+    );
   }
 
   /** Reads the Manager resource again, because the offset depends on the request time, which a walk does not record. */

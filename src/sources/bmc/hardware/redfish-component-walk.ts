@@ -2,7 +2,7 @@ import { codeOf } from '../../../engine/errors.ts';
 import { isExpanded, type RedfishReader } from '../../../protocols/redfish/reader.ts';
 import { idOf, listOf, objectOf, pathKeyOf, pathOf, type Resource } from '../../../protocols/redfish/resource.ts';
 import type { ChassisTree, RedfishTree } from '../../../protocols/redfish/walk.ts';
-import { type Component, type ComponentKind, type ReportItemError, withUniqueIds } from './hardware.ts';
+import type { Component, ComponentKind, ReportItemError } from './hardware.ts';
 import {
   type ComponentRequest,
   linkedDriveIds,
@@ -10,8 +10,9 @@ import {
   requestsOfResource,
   requestsOfTree,
   storageToComponents,
-  summaryFaults,
   toComponents,
+  toSummaries,
+  withoutHealthySummaries,
   withParts,
 } from './redfish-components.ts';
 import { metricsLinkOf } from './redfish-drives.ts';
@@ -93,10 +94,8 @@ export class ComponentWalk {
         const isSimpleStorage = /\/simplestorage(\/|$)/.test(path);
         return result.components.map((component) => ({ ...component, path, isSimpleStorage }));
       });
-    return withUniqueIds(
-      [...treeToComponents(tree), ...withoutExplainedRollups(mergeDuplicates(components))],
-      ({ kind }) => kind,
-    );
+    const merged = mergeDuplicates(withoutHealthySummaries(components));
+    return [...treeToComponents(tree), ...withoutExplainedRollups(merged)];
   }
 
   /** Requests for the components of the tree, including those of a system that is currently unreadable. */
@@ -176,13 +175,16 @@ async function readCollection(
 
 /** Converts the resources of a `RedfishTree`: systems, chassis, managers and redundancy groups. */
 const treeToComponents = ({ chassis, managers, systems }: RedfishTree): Component[] => [
-  ...systems.flatMap((system) => [...toComponentsWithNestedFaults('system', system), ...findBatteries(system)]),
-  ...chassis.flatMap((chassisTree) => [
-    ...toComponentsWithNestedFaults('chassis', chassisTree.chassis),
-    ...findBatteries(chassisTree.chassis),
-    ...findNestedFaults('chassis', combineResources(chassisTree)),
+  ...systems.flatMap((system) => [
+    ...toComponentsWithNestedFaults('system', system, systems.length > 1),
+    ...findBatteries(system),
   ]),
-  ...managers.flatMap((manager) => toComponentsWithNestedFaults('manager', manager)),
+  ...chassis.flatMap((chassisTree) => [
+    ...toComponentsWithNestedFaults('chassis', chassisTree.chassis, chassis.length > 1),
+    ...findBatteries(chassisTree.chassis),
+    ...findNestedFaults('chassis', combineResources(chassisTree), chassis.length > 1),
+  ]),
+  ...managers.flatMap((manager) => toComponentsWithNestedFaults('manager', manager, managers.length > 1)),
   ...chassis.flatMap(redundancyComponents),
 ];
 
@@ -196,9 +198,9 @@ const combineResources = ({ chassis, power, subsystems, thermal }: ChassisTree):
 });
 
 /** Returns the component, and its unhealthy subcomponents that have no resource of their own. */
-const toComponentsWithNestedFaults = (kind: ComponentKind, resource: Resource): Component[] => [
+const toComponentsWithNestedFaults = (kind: ComponentKind, resource: Resource, hasSiblings = true): Component[] => [
   ...toComponents(kind, resource),
-  ...findNestedFaults(kind, resource),
+  ...findNestedFaults(kind, resource, hasSiblings),
 ];
 
 const isReadAndHealthy = ({ components, error }: Result): boolean =>
@@ -220,8 +222,8 @@ function resourceToComponents(kind: ComponentRequest['kind'], resource: Resource
   const id = idOf(pathOf(resource) ?? '');
   if (kind === 'update') return [];
   if (kind === 'smart_storage')
-    return withParts(summaryFaults(resource, `${id}.SmartStorage`), [id]).map((fault) => ({
-      ...fault,
+    return withParts(toSummaries(resource, `${id}.SmartStorage`), [id]).map((summary) => ({
+      ...summary,
       listedFor: 'rollup',
     }));
   if (kind === 'volume' || kind === 'controller') {

@@ -1,4 +1,4 @@
-import { serialOf } from '../../../protocols/drive.ts';
+import { describeBay, serialOf } from '../../../protocols/drive.ts';
 import { isExpanded } from '../../../protocols/redfish/reader.ts';
 import {
   type Health,
@@ -10,6 +10,7 @@ import {
   listOf,
   objectOf,
   pathOf,
+  placeOf,
   type Resource,
   textOf,
   unitHealthOf,
@@ -106,19 +107,29 @@ export function storageToComponents(storage: Resource): Component[] {
     });
   const controllers = convertList('controller', 'StorageControllers');
   const devices = convertList('drive', 'Devices');
-  const own =
-    controllers.length === 0 ? toComponents('controller', storage, parentId) : summaryFaults(storage, parentId);
+  const own = controllers.length === 0 ? toComponents('controller', storage, parentId) : toSummaries(storage, parentId);
   const partIds = [parentId, ...linkedDriveIds(storage), ...findBatteries(storage).map(({ id }) => id)];
   return [...withParts([...controllers, ...own], partIds), ...devices];
 }
 
-/** The fault of a resource that only groups other components. */
-export function summaryFaults(resource: Resource, id: string): Component[] {
+/** The health of a resource that only groups other components. */
+export function toSummaries(resource: Resource, id: string): Component[] {
   const ownHealth = healthOf({ Status: { Health: objectOf(resource, 'Status')['Health'] } }) ?? 'ok';
   const listedFor = ownHealth === 'ok' ? 'rollup' : 'health';
-  return toComponents('controller', resource, id)
-    .filter(isUnhealthy)
-    .map((fault) => ({ ...fault, listedFor }));
+  return toComponents('controller', resource, id).map((summary) => ({ ...summary, listedFor }));
+}
+
+/** The names of the dropped summaries still count: HPE has one "NVMe Storage System" for each drive. */
+export function withoutHealthySummaries<T extends Component>(components: readonly T[]): T[] {
+  const isDropped = (component: T) => component.listedFor !== undefined && !isUnhealthy(component);
+  const droppedNames = new Set(components.filter(isDropped).map(({ name }) => name));
+  return components
+    .filter((component) => !isDropped(component))
+    .map((component) =>
+      component.listedFor && droppedNames.has(component.name)
+        ? { ...component, hasUnlistedNamesakes: true }
+        : component,
+    );
 }
 
 export const linkedDriveIds = (resource: Resource): readonly string[] =>
@@ -166,7 +177,10 @@ export function toComponents(
   const properties = { ...healthProperty(resource, health), ...kindSpecificProperties(kind, resource) };
   if (Object.keys(properties).length === 0) return [];
   const name = textOf(resource, 'DeviceLocator', 'Name', 'Id', 'Model') ?? 'unnamed';
-  return [{ kind, name, id, ...omitUndefined({ serial: serialOf(textOf(resource, 'SerialNumber')) }), ...properties }];
+  const serial = serialOf(textOf(resource, 'SerialNumber'));
+  const slot = properties.details?.slot;
+  const place = slot === undefined ? placeOf(resource) : describeBay(slot);
+  return [{ kind, name, id, ...omitUndefined({ serial, place }), ...properties }];
 }
 
 /** Health by HPE's `DIMMStatus` (HpeMemoryExt). `MapOut` means that the server does not use the module. */

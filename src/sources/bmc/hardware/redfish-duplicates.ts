@@ -69,7 +69,14 @@ function merge(group: readonly ListedComponent[]): Component {
 const healthsWorstFirst: readonly ComponentHealth[] = ['critical', 'warning', 'ok', 'absent'];
 
 /** Number of fields, plus 100 unless from SimpleStorage. Ignores `health`, so that a fault does not change the id. */
-const completenessOf = ({ health, drive, partIds, ...component }: ListedComponent): number =>
+const completenessOf = ({
+  health,
+  drive,
+  partIds,
+  place,
+  hasUnlistedNamesakes,
+  ...component
+}: ListedComponent): number =>
   (component.isSimpleStorage ? 0 : 100) + Object.keys(component).length + Object.keys(component.details ?? {}).length;
 
 /** A fault of a kind can explain those of the later kinds. */
@@ -77,7 +84,8 @@ const storageKinds: readonly Component['kind'][] = ['drive', 'volume', 'battery'
 
 /** Whether a fault of `part` explains that of a controller or volume. */
 export function isPartOf(whole: Component, part: Pick<Component, 'aliases' | 'id' | 'kind'>): boolean {
-  const kinds = whole.listedFor ? storageKinds : storageKinds.slice(0, storageKinds.indexOf(whole.kind));
+  const isSummary = whole.listedFor === 'health' || whole.listedFor === 'rollup';
+  const kinds = isSummary ? storageKinds : storageKinds.slice(0, storageKinds.indexOf(whole.kind));
   const isBelow = ({ id }: { readonly id: string }) => whole.partIds?.some((start) => `${id}.`.startsWith(`${start}.`));
   return part !== whole && kinds.includes(part.kind) && [part, ...(part.aliases ?? [])].some(isBelow);
 }

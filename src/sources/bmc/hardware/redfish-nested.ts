@@ -20,8 +20,9 @@ const skippedKeys: ReadonlySet<string> = new Set([
 /**
  * Finds objects anywhere within a resource whose health is worse than that of the resource itself, such as a memory
  * summary, a trusted module or a port. Vendors put them in different places.
+ * @param hasSiblings whether other resources of this kind may contain objects of the same name
  */
-export function findNestedFaults(kind: ComponentKind, resource: Resource): Component[] {
+export function findNestedFaults(kind: ComponentKind, resource: Resource, hasSiblings = true): Component[] {
   const ownSeverity = healths.indexOf(healthOf(resource) ?? 'ok');
   const parentId = idOf(pathOf(resource) ?? '');
   const find = (value: unknown, keys: readonly string[]): Component[] => {
@@ -34,7 +35,10 @@ export function findNestedFaults(kind: ComponentKind, resource: Resource): Compo
     if (health === undefined || healths.indexOf(health) <= ownSeverity) return nestedFaults;
     const fallbackName = keys.findLast((key) => !/^\d+$/.test(key)) ?? 'unnamed';
     const name = textOf(value, 'DeviceLocator', 'Name', 'Id') ?? fallbackName;
-    return [{ kind, name, id: [parentId, ...keys].join('.'), health }, ...nestedFaults];
+    const isOneOfList = name === fallbackName && keys.at(-1) !== fallbackName;
+    const hasUnlistedNamesakes = isOneOfList || hasSiblings;
+    const id = [parentId, ...keys].join('.');
+    return [{ kind, name, id, health, listedFor: 'state', hasUnlistedNamesakes }, ...nestedFaults];
   };
   return find(resource, []);
 }

@@ -1,5 +1,6 @@
 import { serialOf } from '../../../protocols/drive.ts';
 import {
+  entryKeyOf,
   idOf,
   isAbsent,
   isInactive,
@@ -10,6 +11,7 @@ import {
   objectOf,
   pathKeyOf,
   pathOf,
+  placeOf,
   type Resource,
   textOf,
   unitHealthOf,
@@ -21,7 +23,6 @@ import {
   omitZeroWatts,
   type PowerSupply,
   type ServerPower,
-  withUniqueIds,
 } from './hardware.ts';
 
 /** Power of the whole server. Minimum, maximum, limit and energy are omitted unless exactly one chassis has them. */
@@ -92,12 +93,12 @@ const wattsOf = (tree: ChassisTree): number | undefined =>
   numberOf(objectOf(tree.environment, 'PowerWatts'), 'Reading') ||
   undefined;
 
-/** Power supplies of all chassis, with unique ids. */
+/** Power supplies of all chassis, with the vendor's names and ids. */
 export function toPowerSupplies({ chassis }: RedfishTree): PowerSupply[] {
   const supplies = chassis.flatMap((tree) => {
     const chassisId = idOf(pathOf(tree.chassis) ?? '') || textOf(tree.chassis, 'Id') || '';
     const prefixId = (id: string) => (chassisId === '' ? id : `${chassisId}.${id}`);
-    const oldList = listOf(tree.power, 'PowerSupplies').map((supply, index) => {
+    const oldList = withNamesOfEmptyBays(listOf(tree.power, 'PowerSupplies')).map((supply, index) => {
       const id = prefixId(textOf(supply, 'MemberId', 'MemberID', 'Id') ?? String(index));
       return toListedSupply(supply, index, id, {
         inputWatts: numberOf(supply, 'PowerInputWatts'),
@@ -116,7 +117,14 @@ export function toPowerSupplies({ chassis }: RedfishTree): PowerSupply[] {
     // Uses the newer schema (PowerSubsystem) unless the older one (Power) lists more supplies.
     return omitSharedSerials(newList.length > 0 && newList.length >= oldList.length ? newList : oldList);
   });
-  return omitImplausibleAbsence(withUniqueIds(mergeBySerial(supplies), () => ''));
+  return omitImplausibleAbsence(mergeBySerial(supplies));
+}
+
+/** A numbered bay without a name gets that of the other bays, so that a supply keeps its name when it is pulled. */
+function withNamesOfEmptyBays(supplies: readonly Resource[]): readonly Resource[] {
+  const Name = supplies.map((supply) => textOf(supply, 'Name')).find((name) => name !== undefined && !/\d/.test(name));
+  const isNameless = (supply: Resource) => textOf(supply, 'Name') === undefined && placeOf(supply) !== undefined;
+  return supplies.map((supply) => (isNameless(supply) ? { ...supply, Name } : supply));
 }
 
 interface ListedSupply {
@@ -127,7 +135,10 @@ interface ListedSupply {
 type SupplyReadings = Readonly<Record<'inputWatts' | 'outputWatts' | 'inputVolts', number | undefined>>;
 
 function toListedSupply(resource: Resource, index: number, id: string, values: SupplyReadings): ListedSupply {
-  const supply = toSupplyState(resource, index, id, values.inputVolts);
+  const name = textOf(resource, 'Name', 'MemberId', 'MemberID', 'Id') ?? `PSU${index + 1}`;
+  const path = pathOf(resource);
+  const identity = { name, id, ...omitUndefined({ place: placeOf(resource), entity: path && entryKeyOf(path) }) };
+  const supply = { ...identity, ...toSupplyState(resource, values.inputVolts) };
   const serial = serialOf(textOf(resource, 'SerialNumber'));
   if (!supply.isPresent) return { supply, serial };
   const capacityWatts = numberOf(resource, 'PowerCapacityWatts');
@@ -157,9 +168,8 @@ function mergeBySerial(all: readonly ListedSupply[]): PowerSupply[] {
 }
 
 /** Converts the state of a power supply. LineInputStatus is the state of its input (DSP2046, PowerSupply 1.x). */
-function toSupplyState(supply: Resource, index: number, id: string, inputVolts: number | undefined): PowerSupply {
-  const name = textOf(supply, 'Name', 'MemberId', 'MemberID', 'Id') ?? `PSU${index + 1}`;
-  if (isAbsent(supply)) return { name, id, isPresent: false };
+function toSupplyState(supply: Resource, inputVolts: number | undefined): Omit<PowerSupply, 'name' | 'id'> {
+  if (isAbsent(supply)) return { isPresent: false };
   const health = unitHealthOf(supply);
   const inputStatus = textOf(supply, 'LineInputStatus')?.toLowerCase();
   // Many BMCs lack LineInputStatus and report a supply without input as faulty or off, with 0 V.
@@ -167,8 +177,6 @@ function toSupplyState(supply: Resource, index: number, id: string, inputVolts: 
   const isUnplugged = inputStatus === undefined ? isFaulty && inputVolts === 0 : inputStatus === 'lossofinput';
   const isOff = isInactive(supply) && health === undefined && !isUnplugged;
   return {
-    name,
-    id,
     isPresent: true,
     ...(isOff ? { isOff } : {}),
     ...(health === undefined

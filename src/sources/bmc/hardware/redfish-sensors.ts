@@ -1,23 +1,18 @@
 import {
+  entryKeyOf,
   healthOf,
   isAbsent,
   isInactive,
   listOf,
   numberOf,
   objectOf,
+  pathOf,
   type Resource,
   textOf,
   unitHealthOf,
 } from '../../../protocols/redfish/resource.ts';
 import type { ChassisTree } from '../../../protocols/redfish/walk.ts';
-import {
-  type HealthState,
-  isInletName,
-  type Quantity,
-  type SensorReport,
-  type ThresholdLabel,
-  withUniqueNumbers,
-} from './hardware.ts';
+import { type HealthState, isInletName, type Quantity, type SensorReport, type ThresholdLabel } from './hardware.ts';
 
 const stateByHealth: Readonly<Record<string, HealthState>> = { ok: 'ok', warning: 'noncritical', critical: 'critical' };
 
@@ -88,7 +83,7 @@ export function toSensorReports(
   const all = byChassis.flatMap(({ id, sensors }) =>
     hasSeveralChassis ? sensors.map((sensor) => ({ ...sensor, number: `${id}.${sensor.number}` })) : sensors,
   );
-  return { sensors: withUniqueNumbers(all), hasSeveralChassis };
+  return { sensors: all, hasSeveralChassis };
 }
 
 /** Selects the more complete model for each kind of sensor. Merging would list sensors twice, under two names. */
@@ -193,11 +188,20 @@ function toReport(
     quantity,
     ...(unit === undefined ? {} : { unit }),
     ...(isInlet(entry, quantity) ? { isInlet: true } : {}),
+    supplyEntity: supplyEntityOf(entry),
     ...(isValidReading(entry, quantity, reading) ? { value: reading * factor } : {}),
     ...(isAbsent(entry) ? { health: 'absent' as const } : health && isPossible(quantity, reading) ? { health } : {}),
     thresholds,
     states: [],
   };
+}
+
+/** The path of the one supply that a sensor links to. Empty if the BMC only says that it measures some supply. */
+function supplyEntityOf(entry: Resource): string | undefined {
+  const paths = listOf(entry, 'RelatedItem').map((item) => entryKeyOf(pathOf(item) ?? ''));
+  const supplyPaths = paths.filter((path) => path.includes('powersupplies/'));
+  if (supplyPaths.length === 1) return supplyPaths[0];
+  return textOf(entry, 'PhysicalContext') === 'PowerSupply' ? '' : undefined;
 }
 
 /** Some releases of iLO 6 report a warning for all voltages, although they are within their limits. */

@@ -1,0 +1,76 @@
+import type { BmcFacts, FaultySensor } from './facts.ts';
+import { type HealthState, healthStates, type SensorReport } from './hardware/hardware.ts';
+import { isLowPower } from './hardware/supply-sensors.ts';
+
+/** Matches the states of IPMI's generic event type 0Bh (redundancy). */
+const isRedundancy = (state: string): boolean => /redundan|insufficient_resources/.test(state);
+
+/** Fan sensors without a quantity only report redundancy or presence, so they do not count as fans. */
+const isFan = ({ kind, quantity }: SensorReport): boolean => kind === 'fan' && quantity !== undefined;
+
+const isFaulty = (health: HealthState | undefined): health is FaultySensor['health'] =>
+  health !== undefined && health !== 'ok' && health !== 'absent';
+
+/** The health by which a reading is judged. A supply that is down has its own finding. */
+function judgedHealthOf(report: SensorReport): HealthState | undefined {
+  if (report.supply?.isDown) return undefined;
+  return isLowPower(report) ? 'noncritical' : report.health;
+}
+
+function listFaultySensors(reports: readonly SensorReport[]): readonly FaultySensor[] {
+  const faulty: FaultySensor[] = [];
+  for (const report of reports) {
+    const health = judgedHealthOf(report);
+    if (!isFaulty(health) || (report.states.length > 0 && !isFan(report))) continue;
+    const { component, isInlet, kind, states, supplyEntity, ...sensor } = report;
+    faulty.push({ ...sensor, health });
+  }
+  return faulty;
+}
+
+function listSensorStates(reports: readonly SensorReport[]): BmcFacts['sensorStates'] {
+  return reports
+    .filter(({ states }) => states.some(({ isAsserted }) => isAsserted))
+    .map(({ component, health, kind, name: sensor, number, shared, states, supply }) => ({
+      sensor,
+      number,
+      kind,
+      states: states.filter(({ isAsserted }) => isAsserted).map(({ name }) => name),
+      reportsPresence: states.some(({ name }) => name === 'presence_detected' || name === 'drive_presence'),
+      isUnhealthy: isFaulty(health),
+      shared,
+      supply,
+      component: component && { kind: component.kind, id: component.id },
+    }));
+}
+
+/** Ignores discrete sensors, because the components that they monitor have their own checks. */
+function findWorstState(reports: readonly SensorReport[]): HealthState | undefined {
+  const healths = new Set(reports.filter(({ states }) => states.length === 0).map(judgedHealthOf));
+  return healthStates.findLast((health) => health !== 'absent' && healths.has(health));
+}
+
+export function toSensorFacts(reports: readonly SensorReport[]): Partial<BmcFacts> {
+  const worst = findWorstState(reports);
+  return {
+    fans: reports.filter(isFan).map(({ health, name, number, shared, supply, value = -1 }) =>
+      // A speed of 0 is valid if the BMC also reports a health state, because fans may stop while the server is cool.
+      ({ name, number, shared, supply, ...(health ? { health } : {}), hasSpeed: health ? value >= 0 : value > 0 }),
+    ),
+    failedFans: reports.flatMap(({ health, kind, name, quantity }) =>
+      kind === 'fan' && !quantity && (health === 'critical' || health === 'nonrecoverable') ? name : [],
+    ),
+    faultySensors: listFaultySensors(reports),
+    unpoweredSensors: reports
+      .filter(({ quantity, supply }) => quantity && supply?.isDown)
+      .map(({ name, number, shared, supply }) => ({ name, number, shared, supply })),
+    redundancies: reports.flatMap(({ kind, name, states }) =>
+      states.flatMap((state) =>
+        state.isAsserted && isRedundancy(state.name) ? [{ sensor: name, kind, state: state.name }] : [],
+      ),
+    ),
+    sensorStates: listSensorStates(reports),
+    hasIntrusionSensor: reports.some(({ states }) => states.some(({ name }) => name === 'general_chassis_intrusion')),
+    ...(worst ? { worstSensorState: worst } : {}),
+  };
+}
