@@ -52,7 +52,8 @@ test('each sensor beyond a limit is a finding, beside a fan and a worse sensor',
 });
 
 test('sensors and fans with equal names have their own ids and names', () => {
-  const twins = (sensor: FaultySensor) => ['1', '2'].map((number) => ({ ...sensor, number, isNameShared: true }));
+  const twins = (sensor: FaultySensor) =>
+    ['1', '2'].map((number) => ({ ...sensor, number, shared: { name: true, fanName: true, number: false } }));
   const findings = found({ fans: twins(slow), faultySensors: [...twins(hot), ...twins(slow).slice(1)] });
   expect(findings.map(({ formerId, name, thing }) => [thing, name, formerId?.thing])).toEqual([
     ['sensor.a.Temp.1', 'Temp (1) of a', 'sensors.a'],
@@ -63,7 +64,13 @@ test('sensors and fans with equal names have their own ids and names', () => {
 
 test('a discrete sensor lists its fault states as items, and is not merged with one of the same number', () => {
   const states = ['presence_detected', 'ierr', 'thermal_trip'];
-  const cpu = { sensor: 'CPU1', number: '7', states, reportsPresence: true, isNumberShared: true };
+  const cpu = {
+    sensor: 'CPU1',
+    number: '7',
+    states,
+    reportsPresence: true,
+    shared: { name: false, fanName: false, number: true },
+  };
   expect(found({ sensorStates: [cpu, { ...cpu, sensor: 'CPU2', states: ['ierr'] }] })).toMatchObject([
     { thing: 'sensors.a.7.CPU1', items: ['ierr', 'thermal_trip'], text: 'CPU1 of a reports ierr and thermal trip' },
     {

@@ -1,12 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { eventStates } from '../../../src/protocols/ipmi/event-states.ts';
-import type { Sensor } from '../../../src/protocols/ipmi/sdr-sensor.ts';
-import { sensors as sensorCollector } from '../../../src/sources/bmc/collectors/sensors.ts';
-import type { SensorReport } from '../../../src/sources/bmc/hardware/hardware.ts';
-import { isComponentSensor, toComponent, toSensorReport } from '../../../src/sources/bmc/hardware/ipmi-sensor.ts';
-import { isPowerSupplySensor, toPowerSupplies } from '../../../src/sources/bmc/hardware/ipmi-supplies.ts';
 import { findingsOf } from '../../../src/verdict/verdict.ts';
 import type { ObservedCluster } from '../../insights/targets.ts';
+import {
+  asCluster,
+  asserting,
+  encodeRecords,
+  noReading,
+  type Readings,
+  SensorBoard,
+} from '../../support/fakes/bmc/sensor-board.ts';
 import { start, viewsOf, watch } from '../../verdict/assessing.ts';
 
 const SENSOR_SPECIFIC = 0x6f;
@@ -20,45 +23,24 @@ type Discrete = readonly [
   asserted: number,
 ];
 
-const speed = (name: string, value?: number): SensorReport => ({
-  ...{ name, number: name, kind: 'fan', quantity: 'fan_rpm', thresholds: {}, states: [] },
-  ...(value === undefined ? { health: 'absent' } : { health: 'ok', value }),
-});
-
-/** The facts of a board whose sensors all have the entity 0.0. */
+/** The facts of alpha board whose sensors all have the entity 0.0. Its fans come first, and have the numbers from 1. */
 async function board(
   discrete: readonly Discrete[],
-  others: readonly SensorReport[] = [],
-  unread: readonly string[] = [],
+  fans: readonly string[] = [],
+  fanReadings: Readings = {},
 ): Promise<ObservedCluster> {
-  const read = discrete.map(([name, sensorType, eventReadingType, readableMask, states], number) => {
-    const sensor = {
+  const records = encodeRecords([
+    ...fans.map((name) => ({ name, type: FAN, readingType: 1, entity: '0.0' })),
+    ...discrete.map(([name, type, readingType, readableMask]) => ({
       name,
-      sensorType,
-      eventReadingType,
+      type,
+      readingType,
       readableMask,
-      number,
-      lun: 0,
-      entityId: 0,
-      entityInstance: 0,
-    } as Sensor;
-    return { sensor, report: toSensorReport(sensor, { isAvailable: true, states }, {}) };
-  });
-  const reportsOf = (matches: (sensor: Sensor) => boolean) =>
-    read.flatMap(({ report, sensor }) => (matches(sensor) ? report : []));
-  const scan = { sensors: [...reportsOf(() => true), ...others], skipped: {}, unread };
-  const input = {
-    reportUnread: () => undefined,
-    client: { member: 'a', bmc: { sensors: async () => scan } },
-    emit: () => undefined,
-  };
-  const facts = {
-    ...{ member: 'a', powerOn: true },
-    ...(await sensorCollector.collect(input as never)),
-    powerSupplies: toPowerSupplies(reportsOf(isPowerSupplySensor)),
-    components: reportsOf(isComponentSensor).flatMap((report) => toComponent(report) ?? []),
-  };
-  return { bmc: [{ target: 'a', facts }] };
+      entity: '0.0',
+    })),
+  ]);
+  const states = discrete.map((sensor, index) => [fans.length + index + 1, asserting(sensor[4])]);
+  return asCluster(await new SensorBoard(records).read({ ...fanReadings, ...Object.fromEntries(states) }));
 }
 
 const countOf = (component: string, observed: ObservedCluster) =>
@@ -112,8 +94,8 @@ describe('a power supply with five sensors, as on boards of ASUS', () => {
 
   test.each([
     [{}, 'All is well.', '2 of 2'],
-    [{ 'PSU1 AC Lost': 0x08 }, 'Degraded: power supply PSU1 of a has no input power.', '1 of 2'],
-    [{ 'PSU2 Over Temp': 0x02, 'PSU2 Over Curr': 0x03 }, 'Degraded: power supply PSU2 of a has failed.', '1 of 2'],
+    [{ 'PSU1 AC Lost': 0x08 }, 'Degraded: power supply PSU1 of alpha has no input power.', '1 of 2'],
+    [{ 'PSU2 Over Temp': 0x02, 'PSU2 Over Curr': 0x03 }, 'Degraded: power supply PSU2 of alpha has failed.', '1 of 2'],
   ])('is one supply: %j', async (asserted, sentence, count) => {
     const observed = await asus(asserted);
     expect([watch()(observed).sentence, ...countOf('psu', observed)]).toEqual([sentence, count]);
@@ -127,16 +109,14 @@ describe('a power supply with five sensors, as on boards of ASUS', () => {
       isPresent: true,
       hasFailed: false,
     }));
-    pass({ bmc: [{ target: 'a', facts: { member: 'a', powerOn: true, powerSupplies } }] });
+    pass(asCluster({ member: 'alpha', powerOn: true, powerSupplies }));
     expect(pass(await asus()).sentence).toBe('All is well.');
   });
 });
 
 describe('fans', () => {
   test('with two rotors and a duty cycle count once, and fail with their state', async () => {
-    const readings = [1, 2, 3].flatMap((fan) =>
-      [`Fan${fan}A RPM`, `Fan${fan}B RPM`, `Fan${fan} DutyCycle`].map((name) => speed(name, 5000)),
-    );
+    const readings = [1, 2, 3].flatMap((fan) => [`Fan${fan}A RPM`, `Fan${fan}B RPM`, `Fan${fan} DutyCycle`]);
     expect(countOf('fan', await board([], readings))).toEqual(['3 of 3']);
     expect(countOf('fan', await board([['Fan2 Status', FAN, 7, 0x0f, 0x04]], readings))).toEqual(['2 of 3']);
   });
@@ -146,13 +126,13 @@ describe('fans', () => {
       ['Fan 5', FAN, 0x0a, 0x151, 0x40],
       ['Fans', FAN, 0x0b, 0x0f, 0x04],
     ]);
-    expect(watch()(observed).sentence).toBe('Degraded: Fan 5 of a reports degraded.');
+    expect(watch()(observed).sentence).toBe('Degraded: Fan 5 of alpha reports degraded.');
   });
 
   test('are missed beside an unreadable sensor, but not if it is their own', async () => {
     const pass = watch();
-    pass(await board([], [speed('FAN1', 900), speed('FAN2', 900), speed('FAN3', 900)]));
-    const { sentence } = pass(await board([], [speed('FAN1', 900), speed('FAN2')], ['P1-DIMMB2 TEMP', 'FAN3']));
-    expect(sentence).toBe('Degraded: the fan FAN2 of a is gone.');
+    pass(await board([], ['FAN1', 'FAN2', 'FAN3']));
+    const { sentence } = pass(await board([], ['FAN1', 'FAN2', 'FAN3'], { 2: noReading, 3: 'unreadable' }));
+    expect(sentence).toBe('Degraded: the fan FAN2 (2) of alpha is gone.');
   });
 });

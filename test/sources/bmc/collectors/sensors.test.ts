@@ -61,13 +61,7 @@ test('lists each sensor beyond a limit, with or without a reading, but no discre
     { name: 'PS2 Status', number: '5', kind: 'power_supply', health: 'critical', thresholds: {}, states },
   ]);
   expect(facts?.faultySensors).toMatchObject([
-    { name: 'Temp', number: '2', health: 'critical', value: 95, thresholds, isNameShared: true },
-    { name: 'FAN1', number: '3', health: 'nonrecoverable', isNameShared: false },
+    { name: 'Temp', number: '2', health: 'critical', value: 95, thresholds },
+    { name: 'FAN1', number: '3', health: 'nonrecoverable' },
   ]);
-});
-
-test('marks discrete sensors of different controllers that have the same number', async () => {
-  const sensor = { kind: 'processor', thresholds: {}, states: [{ name: 'ierr', isAsserted: true }] };
-  const facts = await collect(['1', '1', '2'].map((number, index) => ({ ...sensor, name: `CPU${index}`, number })));
-  expect(facts?.sensorStates?.map(({ isNumberShared = false }) => isNumberShared)).toEqual([true, true, false]);
 });

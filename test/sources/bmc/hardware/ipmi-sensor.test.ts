@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { decodeInventory } from '../../../../src/protocols/ipmi/inventory.ts';
 import { toSensorReport } from '../../../../src/sources/bmc/hardware/ipmi-sensor.ts';
-import { isPowerSupplySensor } from '../../../../src/sources/bmc/hardware/ipmi-supplies.ts';
+import { findSupplies } from '../../../../src/sources/bmc/hardware/ipmi-supplies.ts';
 
 /** A compact sensor record (IPMI 2.0 §43.2) of the BMC itself, with all states readable. */
 function record(name: string, sensorType: number, eventReadingType: number): Buffer {
@@ -39,5 +39,5 @@ test('sensors for the power and redundancy of power supplies are not power suppl
     record('PS Redundancy', 8, 0x0b),
     record('Status', 8, 0x6f),
   );
-  expect(sensors.map(isPowerSupplySensor)).toEqual([false, false, true]);
+  expect(findSupplies(sensors).map(({ name }) => name)).toEqual(['Status']);
 });

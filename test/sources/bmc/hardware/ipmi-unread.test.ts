@@ -59,7 +59,7 @@ function inputOf(unread: number): Input {
 test.each([
   ['a fan', FAN1, { unreadSupplies: [], unreadComponents: [] }],
   ['a drive', HDD1, { unreadSupplies: [], unreadComponents: ['HDD1'] }],
-  ['a power supply', PS1, { unreadSupplies: ['PS1', 'PS1'], unreadComponents: [] }],
+  ['a power supply', PS1, { unreadSupplies: ['PS1'], unreadComponents: [] }],
 ])(
   '%s with an unreadable sensor is named, the lists stay complete, and no collector fails',
   async (_, unread, expected) => {

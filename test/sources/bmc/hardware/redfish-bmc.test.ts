@@ -198,6 +198,7 @@ describe('a newer model', () => {
     expect(await bmc.powerSupplies(deadline())).toEqual([
       {
         name: 'Bay 1',
+        entity: '/redfish/v1/chassis/1/supplies/1',
         id: '1.1',
         isPresent: true,
         hasFailed: false,

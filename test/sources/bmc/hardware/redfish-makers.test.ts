@@ -227,11 +227,21 @@ test("drives of a host bus adapter with HPE's own link, and the cache of a contr
     [`${hba}/DiskDrives/0`]: { Name: 'Disk', Status: { Health: 'Critical' } },
     [storage]: { Members: [link(`${storage}/A`)] },
     [`${storage}/A`]: {
-      StorageControllers: [{ Model: 'MR', Status: ok, CacheSummary: { Status: { Health: 'Critical' } } }],
+      StorageControllers: [
+        {
+          ...link(`${storage}/A#/StorageControllers/0`),
+          Model: 'MR',
+          Status: ok,
+          CacheSummary: { Status: { Health: 'Critical' } },
+        },
+      ],
     },
   });
   const bad = (await bmc.components(deadline())).filter(({ health }) => health === 'critical');
-  expect(bad.map(({ kind, name }) => `${kind} ${name}`).sort()).toEqual(['controller CacheSummary', 'drive Disk']);
+  expect(bad.map(({ kind, name }) => `${kind} ${name}`).sort()).toEqual([
+    'controller CacheSummary (id 1.A.CacheSummary)',
+    'drive Disk',
+  ]);
 });
 
 test('reads the battery of an iLO 4, which is in the system and has a condition', async () => {

@@ -35,8 +35,8 @@ test('batteries and network ports in vendor-specific properties', async () => {
   expect(lines).toContain('bmc_battery_health{member="abydos",battery="875241-B21",id="1.1",state="ok"} 1');
   await running?.close();
   const cimc = await show(newerTrees['cimc'] as Tree);
-  expect(cimc).toContain('bmc_nic_link_up{member="abydos",nic="Port",id="1.MLOM.1"} 1');
-  expect(cimc).toContain('bmc_nic_link_up{member="abydos",nic="Port",id="1.ob-1.1"} 0');
+  expect(cimc).toContain('bmc_nic_link_up{member="abydos",nic="Port (id 1.MLOM.1)",id="1.MLOM.1"} 1');
+  expect(cimc).toContain('bmc_nic_link_up{member="abydos",nic="Port (id 1.ob-1.1)",id="1.ob-1.1"} 0');
 });
 
 test("a battery with a state only in Dell's extension", async () => {

@@ -2,6 +2,7 @@ import pino from 'pino';
 import { systemClock } from '../../../../src/engine/clock.ts';
 import { runCycle } from '../../../../src/engine/cycle.ts';
 import { expose } from '../../../../src/engine/text/exposition.ts';
+import { isAbsent } from '../../../../src/protocols/redfish/resource.ts';
 import { bmc as source } from '../../../../src/sources/bmc/index.ts';
 import type { RedfishFake } from '../../../support/fakes/bmc/redfish.ts';
 import type { Tree } from './redfish-trees.ts';
@@ -28,11 +29,11 @@ export async function read({ bmc }: RedfishFake) {
   return { lines: lines.filter((line) => /^bmc_(?!clock|requests|retries|sessions)/.test(line)), failures };
 }
 
-/** All parts of a tree that have a status: the path of the resource, and the keys that lead to the part in it. */
+/** All installed parts of a tree that have a status: the path of the resource, and the keys that lead to the part in it. */
 export function partsOf(tree: Tree): { readonly path: string; readonly keys: readonly (string | number)[] }[] {
   const find = (path: string, value: unknown, keys: readonly (string | number)[]): ReturnType<typeof partsOf> => {
     if (typeof value !== 'object' || value === null) return [];
-    const part = 'Status' in value ? [{ path, keys }] : [];
+    const part = 'Status' in value && !isAbsent(value) ? [{ path, keys }] : [];
     return [...part, ...Object.entries(value).flatMap(([key, inner]) => find(path, inner, [...keys, key]))];
   };
   return Object.entries(tree).flatMap(([path, resource]) => find(path, resource, []));

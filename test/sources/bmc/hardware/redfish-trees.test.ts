@@ -46,8 +46,8 @@ test.each([405, 501])('a service root that returns %i is unsupported', async (st
 test('network ports, power limits, inlet temperature, firmware and energy', async () => {
   const idrac = (await read(await start(trees['idrac'] as Tree))).lines;
   for (const line of [
-    'bmc_nic_link_up{member="abydos",nic="Ethernet Interface",id="System.Embedded.1.NIC.1"} 1',
-    'bmc_nic_link_up{member="abydos",nic="Ethernet Interface",id="System.Embedded.1.NIC.2"} 0',
+    'bmc_nic_link_up{member="abydos",nic="Ethernet Interface (id System.Embedded.1.NIC.1)",id="System.Embedded.1.NIC.1"} 1',
+    'bmc_nic_link_up{member="abydos",nic="Ethernet Interface (id System.Embedded.1.NIC.2)",id="System.Embedded.1.NIC.2"} 0',
     'bmc_power_limit_watts{member="abydos"} 800',
     'bmc_power_minimum_watts{member="abydos"} 200',
     'bmc_power_maximum_watts{member="abydos"} 410',
