@@ -99,8 +99,10 @@ export const reportsHealth = ({ hasFailed, isInputLost }: BmcFacts['powerSupplie
   hasFailed !== undefined || isInputLost === true;
 
 /** @param kind `INSTALLED_SUPPLY` or `REPORTING_SUPPLY` */
-export const hasSeenSupply = (supply: Part, kind: string, target: string, hasSeen: HasSeen): boolean =>
-  Object.values(namesOf(supply)).some((name) => hasSeen({ source: 'bmc', target, kind, name }));
+export function hasSeenSupply(supply: Part, kind: string, target: string, hasSeen: HasSeen): boolean {
+  const { formerly, name } = namesOf(supply);
+  return hasSeen({ source: 'bmc', target, kind, name }) || hasSeen({ source: 'bmc', target, kind, name: formerly });
+}
 
 const toThing = (part: Part, member: string | undefined): ListedThing => ({
   ...namesOf(part),

@@ -1,5 +1,5 @@
 import type { BmcFacts, FaultySensor } from './facts.ts';
-import { type HealthState, healthStates, type SensorReport } from './hardware/hardware.ts';
+import { assertedStatesOf, type HealthState, healthStates, type SensorReport } from './hardware/hardware.ts';
 import { isLowPower } from './hardware/supply-sensors.ts';
 
 /** Matches the states of IPMI's generic event type 0Bh (redundancy). */
@@ -28,20 +28,19 @@ function listFaultySensors(reports: readonly SensorReport[]): readonly FaultySen
   return faulty;
 }
 
-function listSensorStates(reports: readonly SensorReport[]): BmcFacts['sensorStates'] {
-  return reports
-    .filter(({ states }) => states.some(({ isAsserted }) => isAsserted))
-    .map(({ component, health, kind, name: sensor, number, shared, states, supply }) => ({
-      sensor,
-      number,
-      kind,
-      states: states.filter(({ isAsserted }) => isAsserted).map(({ name }) => name),
-      reportsPresence: states.some(({ name }) => name === 'presence_detected' || name === 'drive_presence'),
-      isUnhealthy: isFaulty(health),
-      shared,
-      supply,
-      component: component && { kind: component.kind, id: component.id },
-    }));
+function toStateFacts(report: SensorReport): BmcFacts['sensorStates'][number] {
+  const { component, health, kind, name: sensor, number, shared, states, supply } = report;
+  return {
+    sensor,
+    number,
+    kind,
+    states: assertedStatesOf(report),
+    reportsPresence: states.some(({ name }) => name === 'presence_detected' || name === 'drive_presence'),
+    isUnhealthy: isFaulty(health),
+    shared,
+    supply,
+    component,
+  };
 }
 
 /** Ignores discrete sensors, because the components that they monitor have their own checks. */
@@ -69,7 +68,7 @@ export function toSensorFacts(reports: readonly SensorReport[]): Partial<BmcFact
         state.isAsserted && isRedundancy(state.name) ? [{ sensor: name, kind, state: state.name }] : [],
       ),
     ),
-    sensorStates: listSensorStates(reports),
+    sensorStates: reports.filter(({ states }) => states.some(({ isAsserted }) => isAsserted)).map(toStateFacts),
     hasIntrusionSensor: reports.some(({ states }) => states.some(({ name }) => name === 'general_chassis_intrusion')),
     ...(worst ? { worstSensorState: worst } : {}),
   };

@@ -7,6 +7,7 @@ import {
   asserting,
   collectParts,
   encodeRecords,
+  type Readings,
   SensorBoard,
   types,
   zero,
@@ -67,6 +68,15 @@ describe('by IPMI', () => {
       expect(complete).toEqual(expect.arrayContaining(incomplete));
       expect(incomplete.length).toBeGreaterThanOrEqual(complete.length - 1);
     }
+  });
+
+  test('the other drives of a degraded array are not blamed, unless no drive reports a fault', async () => {
+    const [member, failed] = [asserting(0x21), asserting(0x23)];
+    const sentenceOf = async (readings: Readings) => watch()(asCluster(await dell.read(readings))).sentence;
+    expect(await sentenceOf({ 17: member, 18: failed, 19: member })).toBe(
+      'Degraded: drive Drive 3 of alpha has failed.',
+    );
+    expect(await sentenceOf({ 17: member })).toContain('Drive 2');
   });
 
   test('a part is not missing while its sensor is unreadable, but its namesake can be', async () => {

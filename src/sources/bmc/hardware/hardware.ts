@@ -101,6 +101,9 @@ export interface SensorReport {
   readonly states: readonly { readonly name: string; readonly isAsserted: boolean }[];
 }
 
+export const assertedStatesOf = ({ states }: SensorReport): string[] =>
+  states.filter(({ isAsserted }) => isAsserted).map(({ name }) => name);
+
 export interface SupplyOfSensor {
   /** The ids of all supplies that it may be. */
   readonly ids: readonly string[];

@@ -2,6 +2,7 @@ import type { Inventory } from '../../../protocols/ipmi/inventory.ts';
 import type { Sensor } from '../../../protocols/ipmi/sdr-sensor.ts';
 import type { SensorValue, Thresholds } from '../../../protocols/ipmi/sensor-value.ts';
 import {
+  assertedStatesOf,
   type Component,
   type ComponentHealth,
   type HealthState,
@@ -33,6 +34,14 @@ interface ScannedParts<T> {
 const namesOf = (part: Part): readonly string[] => [
   ...new Set([part, part.formerly ?? part, ...(part.aliases ?? [])].map(({ name }) => name)),
 ];
+
+/** These states are about the RAID array (IPMI 2.0 table 42-3), so its healthy drives can have them too. */
+const arrayStates: readonly string[] = ['in_critical_array', 'in_failed_array'];
+
+function isOnlyInBadArray(report: SensorReport): boolean {
+  const states = assertedStatesOf(report).filter((state) => state !== 'drive_presence');
+  return states.length > 0 && states.every((state) => arrayStates.includes(state));
+}
 
 /**
  * Readings of all sensors from one scan. `SensorReport`s are created on demand, because they are many small objects
@@ -90,10 +99,15 @@ export class IpmiScan {
   components(): ScannedParts<Component> {
     const components: Component[] = [];
     const unread: string[] = [];
-    for (const [sensor, component] of this.#parts.components) {
-      const report = this.#reportOf(sensor);
+    const scanned = [...this.#parts.components].map(([sensor, component]) => ({
+      component,
+      report: this.#reportOf(sensor),
+    }));
+    const hasFailedDrive = scanned.some(({ report }) => report && assertedStatesOf(report).includes('drive_fault'));
+    for (const { component, report } of scanned) {
+      const health = report && hasFailedDrive && isOnlyInBadArray(report) ? 'ok' : report?.health;
       if (!report) unread.push(...namesOf(component));
-      else if (report.health) components.push({ ...component, health: componentHealths[report.health] });
+      else if (health) components.push({ ...component, health: componentHealths[health] });
     }
     return { parts: components, unread };
   }

@@ -1,6 +1,6 @@
 import { groupBy } from '../../../engine/list-at.ts';
 import type { Sensor } from '../../../protocols/ipmi/sdr-sensor.ts';
-import type { PowerSupply, SensorReport } from './hardware.ts';
+import { assertedStatesOf, type PowerSupply, type SensorReport } from './hardware.ts';
 import { entityOf, numberOf, SUPPLY_ENTITY } from './ipmi-sensor.ts';
 import type { Part } from './part-identifier.ts';
 
@@ -49,11 +49,11 @@ function describeSupply(sensors: readonly [Sensor, ...Sensor[]]): SensedPart<Pow
   const supply = { name: withoutStatus(first.name), id: entity, entity, sensorNumber: numberOf(first), sensors };
   // Such a sensor, as Dell's `PSU Mismatch`, only counts as a supply while it reports presence or absence.
   if (withPresence.length === 0 && bayOf(first) === undefined) return { ...supply, listedFor: 'state' };
-  if (sensors.length === 1) return supply;
+  if (naming.length === 1) return supply;
   // Earlier releases had a supply for each sensor that reports presence.
-  const aliases = sensors.map((sensor) => ({ name: withoutStatus(sensor.name), id: entityOf(sensor) }));
+  const aliases = naming.map((sensor) => ({ name: withoutStatus(sensor.name), id: entityOf(sensor) }));
   const prefix = supplyPrefix.exec(first.name)?.[0];
-  if (naming.length === 1 || prefix === undefined) return { ...supply, aliases };
+  if (prefix === undefined) return { ...supply, aliases };
   // Boards with several sensors for each supply often give all of them the same entity.
   return { ...supply, name: prefix, id: hasSupplyEntity(first) ? entity : prefix, aliases };
 }
@@ -64,9 +64,7 @@ const reportsPresence = ({ health, states }: SensorReport): boolean =>
 /** Adds the state to a supply. Undefined if none of its sensors has answered. */
 export function withSupplyState(supply: PowerSupply, reports: readonly SensorReport[]): PowerSupply | undefined {
   if (reports.length === 0 || (supply.listedFor && !reports.some(reportsPresence))) return undefined;
-  const asserted = new Set(
-    reports.flatMap(({ states }) => states.flatMap(({ isAsserted, name }) => (isAsserted ? name : []))),
-  );
+  const asserted = new Set(reports.flatMap(assertedStatesOf));
   // Some boards clear the presence bit when they report a fault.
   if (reports.some(reportsPresence) && asserted.size === 0) return { ...supply, isPresent: false };
   const isInputLost = asserted.has('input_lost') || asserted.has('input_lost_or_out_of_range');

@@ -60,8 +60,8 @@ export class PartIdentifier {
 
   /** @param listed all supplies or all components, in an order that doesn't change */
   identifyParts<T extends Part>(listed: readonly T[]): T[] {
-    // Parts that a sensor's name or number can't tell apart get a counter.
-    const parts = withUniqueIds(listed, ({ kind, name, sensorNumber }) => `${kind} ${sensorNumber && name}`);
+    // These ids are released. For IPMI, they only have a counter if the name is the same too.
+    const parts = withUniqueIds(listed, ({ kind, name, sensorNumber }) => (sensorNumber ? `${kind} ${name}` : kind));
     const byId = groupBy(parts, ({ id, kind }) => `${kind} ${id}`);
     const byName = groupBy(parts, ({ kind, name }) => `${kind} ${name}`);
     const identified = parts.map((part) => {
