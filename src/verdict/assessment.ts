@@ -1,6 +1,6 @@
 import type { CheckInput } from '../checks/check.ts';
 import type { FindingId } from '../checks/finding.ts';
-import { listFormerlySharedThings } from '../checks/hardware/servers.ts';
+import { listSplitThings } from '../checks/hardware/servers.ts';
 import { findFaults } from '../checks/index.ts';
 import { type FactsView, factsView } from '../engine/insight.ts';
 import type { Emit } from '../engine/metric.ts';
@@ -194,8 +194,8 @@ export class Assessment {
     const findings = allFindingsOf(draft);
     const isRebooting = listRebootSigns(findings, input).length > 0;
     const recovered = past.recoveries.complete;
-    const formerlyShared = listFormerlySharedThings(input.facts);
-    const situation = { findings, previousFindings, targets, nowMs, isRebooting, recovered, formerlyShared };
+    const splitThings = listSplitThings(input.facts);
+    const situation = { findings, previousFindings, targets, nowMs, isRebooting, recovered, splitThings };
     const added = settle(acceptances, situation);
     const verdict =
       added.entries.length === 0 ? draft : computeVerdict(input, previous, readAcceptances(added), evidence, work);

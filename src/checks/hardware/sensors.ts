@@ -1,4 +1,5 @@
 import { partOf, thingId, thingOf } from '../../model/things.ts';
+import { missingThing } from '../../model/things-of-facts.ts';
 import type { BmcFacts, FaultySensor } from '../../sources/bmc/facts.ts';
 import type { Find } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfCheck } from '../definition.ts';
@@ -32,15 +33,18 @@ const thingLabels = ['member', 'sensor', 'number'];
 
 /** Ignores servers that are off, because their fans and voltages are out of range. */
 const findSensors = (healths: readonly FaultySensor['health'][]): Find =>
-  forEachServer((server, { check }) => {
+  forEachServer((server, { check, missing }) => {
     const { faultySensors = [], powerOn } = server.bmc;
     if (powerOn === false) return [];
+    const goneSupplies = missing
+      .filter(({ kind, source, target }) => kind === 'power_supply' && source === 'bmc' && target === server.target)
+      .map((thing) => missingThing(thing).id);
     return faultySensors
       .filter(({ health }) => healths.includes(health))
       .map((sensor) => ({
         ...identify(sensor, server, check),
         ...describeSensor(sensor, server),
-        possibleCauses: suppliesOfSensor(server.owner, sensor),
+        possibleCauses: [...suppliesOfSensor(server.owner, sensor), ...(sensor.supply?.isDown ? goneSupplies : [])],
       }));
   });
 

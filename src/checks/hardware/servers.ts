@@ -137,15 +137,22 @@ export function identifyComponent(
   return { thing, formerId: { check, thing: componentThing(owner, { kind, id: formerly.id }).id } };
 }
 
-/** The ids of things that stood for several parts in releases up to 0.8, and that no part has now. */
-export function listFormerlySharedThings(facts: FactsView): ReadonlySet<string> {
-  const things = new Set<string>();
-  for (const { bmc, owner } of serversOf(facts)) {
-    for (const { formerly, id } of bmc.powerSupplies ?? [])
-      if (formerly && formerly.id !== id) things.add(thingId('supply', owner, formerly.id));
-    for (const { formerly, id, kind } of bmc.components ?? [])
-      if (formerly && formerly.id !== id) things.add(componentThing(owner, { kind, id: formerly.id }).id);
-  }
+/** A part whose id stood for several parts in releases up to 0.8. */
+export interface SplitThing {
+  readonly thing: string;
+  readonly formerThing: string;
+  /** The name that its findings had. */
+  readonly formerName: string;
+}
+
+export function listSplitThings(facts: FactsView): readonly SplitThing[] {
+  const things: SplitThing[] = [];
+  for (const { bmc, owner } of serversOf(facts))
+    for (const { formerly, id, kind } of [...(bmc.powerSupplies ?? []), ...(bmc.components ?? [])]) {
+      if (!formerly || formerly.id === id) continue;
+      const idOf = (partId: string) => (kind ? thingId('part', owner, kind, partId) : thingId('supply', owner, partId));
+      things.push({ thing: idOf(id), formerThing: idOf(formerly.id), formerName: `${formerly.name} of ${owner}` });
+    }
   return things;
 }
 

@@ -1,13 +1,23 @@
 import type { DriveReport, Unread } from '../../sources/lxd/facts.ts';
 
-/**
- * The models under which RAID controllers present their volumes: HPE's and LSI's "LOGICAL VOLUME", Dell's PERC and BOSS,
- * MegaRAID and its variants from Supermicro, Lenovo, Fujitsu and Cisco, and Areca. udev replaces spaces by underscores.
- */
-const volumeModels = /logical[ _]?volume|perc[ _]h?\d|boss[ _]vd|raid(?![a-z])|\bmr9\d{3}|\bsmc[23]\d08|vol#\d/i;
+/** The models under which RAID controllers present their volumes. udev replaces spaces by underscores. */
+const volumeModels = new RegExp(
+  [
+    'logical[ _]?volume|raid(?![a-z])|[ _]vd$',
+    // Dell
+    'perc[ _][hs]?\\d|boss-[ns]\\d',
+    // HPE
+    'mr\\d{3}[ei]-|ns204i',
+    // MegaRAID, and its variants from Supermicro and Intel
+    '\\b(mr9\\d{3}|(sas|smc)[23]\\d08|(rs3|rms\\d+)[a-z]{2}\\d{3})',
+    // Areca
+    'vol#\\d',
+  ].join('|'),
+  'i',
+);
 
 const raidVolume: Unread = {
-  reason: 'it is a RAID volume, and says nothing about the drives behind its controller',
+  reason: 'a RAID volume says nothing about the drives behind its controller',
   remedy: 'read the BMC by Redfish, unless the Disks page already lists the drives behind the controller',
 };
 

@@ -49,7 +49,7 @@ export interface BmcFacts {
   readonly airCelsius: number;
   /** Worst state of the temperatures, fans, voltages and other readings. */
   readonly worstSensorState: HealthState;
-  /** Fans and other sensors with a reading that are beyond a limit, except for `unpoweredSensors`. */
+  /** Fans and other sensors with a reading that are beyond a limit, unless a dead supply fully explains that. */
   readonly faultySensors: readonly FaultySensor[];
   /** Fans and other sensors with a reading whose supply is down. */
   readonly unpoweredSensors: readonly Pick<SensorReport, 'name' | 'number' | 'shared' | 'supply'>[];

@@ -1,6 +1,6 @@
 import type { BmcFacts, FaultySensor } from './facts.ts';
 import { assertedStatesOf, type HealthState, healthStates, type SensorReport } from './hardware/hardware.ts';
-import { isLowPower } from './hardware/supply-sensors.ts';
+import { judgedHealthOf } from './hardware/supply-sensors.ts';
 
 /** Matches the states of IPMI's generic event type 0Bh (redundancy). */
 const isRedundancy = (state: string): boolean => /redundan|insufficient_resources/.test(state);
@@ -10,12 +10,6 @@ const isFan = ({ kind, quantity }: SensorReport): boolean => kind === 'fan' && q
 
 const isFaulty = (health: HealthState | undefined): health is FaultySensor['health'] =>
   health !== undefined && health !== 'ok' && health !== 'absent';
-
-/** The health by which a reading is judged. A supply that is down has its own finding. */
-function judgedHealthOf(report: SensorReport): HealthState | undefined {
-  if (report.supply?.isDown) return undefined;
-  return isLowPower(report) ? 'noncritical' : report.health;
-}
 
 function listFaultySensors(reports: readonly SensorReport[]): readonly FaultySensor[] {
   const faulty: FaultySensor[] = [];

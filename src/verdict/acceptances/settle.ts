@@ -1,5 +1,6 @@
 import { awaitsFirstRead, type WatchedTarget } from '../../checks/check.ts';
 import { type DatedFinding, findingKey, isWorse } from '../../checks/finding.ts';
+import type { SplitThing } from '../../checks/hardware/servers.ts';
 import { type Acceptance, type AcceptanceList, covers, isFaultOf, isInForce, revoked } from './acceptance.ts';
 import type { AcceptanceLines } from './files.ts';
 import { findByName } from './select.ts';
@@ -12,8 +13,7 @@ export interface Situation {
   readonly isRebooting?: boolean;
   /** The keys of the accepted outages that have been healthy for long enough. */
   readonly recovered?: ReadonlySet<string>;
-  /** The ids that an earlier release gave to several things at once, and that are no longer in use. */
-  readonly formerlyShared?: ReadonlySet<string>;
+  readonly splitThings?: readonly SplitThing[];
 }
 
 /**
@@ -59,7 +59,8 @@ interface Outcome {
 }
 
 function settleOne(acceptance: Acceptance, finding: DatedFinding | undefined, situation: Situation): Outcome {
-  if (situation.formerlyShared?.has(acceptance.thing)) return settleShared(acceptance, situation);
+  const isSplit = situation.splitThings?.some(({ formerThing }) => formerThing === acceptance.thing);
+  if (isSplit) return settleSplit(acceptance, situation);
   const { heirs, unread } = findRenamed(acceptance, situation);
   if (finding) return { heirs, settled: { ...narrow(acceptance, finding), unread } };
   const named = acceptance.state === undefined && heirs.length === 0 ? findNamed(acceptance, situation) : [];
@@ -68,11 +69,17 @@ function settleOne(acceptance: Acceptance, finding: DatedFinding | undefined, si
   return { heirs: named.length === 1 ? named : heirs, settled: { ...acceptance, unread: [], isReplaced: true } };
 }
 
-/** The user has seen one fault. If several parts have that fault now, nobody can tell which of them was accepted. */
-function settleShared(acceptance: Acceptance, { findings, nowMs }: Situation): Outcome {
-  const renamed = findings.filter((finding) => wasFiledUnder(finding, acceptance));
-  const isCovered = renamed.length === 1 && renamed.every((heir) => covers(acceptance, heir, nowMs));
-  return { heirs: isCovered ? renamed : [], settled: { ...acceptance, unread: [], isReplaced: true } };
+/**
+ * The user has accepted the fault of one part. The acceptance ends if several parts have that fault now, or if the last
+ * verdict named another part.
+ */
+function settleSplit(acceptance: Acceptance, { findings, nowMs, previousFindings, splitThings }: Situation): Outcome {
+  const settled = { ...acceptance, unread: [], isReplaced: true };
+  const [heir, ...others] = findings.filter((finding) => wasFiledUnder(finding, acceptance));
+  if (!heir || others.length > 0 || !covers(acceptance, heir, nowMs)) return { heirs: [], settled };
+  const earlier = previousFindings.find(({ key }) => key === findingKey(acceptance));
+  const formerName = splitThings?.find(({ thing }) => thing === heir.thing)?.formerName;
+  return { heirs: earlier && earlier.name !== formerName ? [] : [heir], settled };
 }
 
 const wasFiledUnder = ({ formerId }: DatedFinding, acceptance: Acceptance): boolean =>

@@ -109,12 +109,15 @@ export class IncidentLog {
     for (const open of this.#open) for (const key of open.entry.causeKeys ?? []) owners.set(key, open);
     const assigned = new Map<OpenEntry, Incident[]>();
     for (const incident of incidents) {
+      const { formerId } = incident.cause;
+      const formerOwner = formerId && owners.get(findingKey(formerId));
       const open =
         // A server that was silent and is now known to be off, or that was evacuated and now reboots.
         (isAbsence(incident.cause)
           ? this.#open.find(({ entry }) => entry.thing === incident.cause.thing)
           : undefined) ??
         owners.get(incident.key) ??
+        (formerOwner?.isRestored ? formerOwner : undefined) ??
         this.#open.find(({ entry }) => continues(entry, incident)) ??
         this.#begin(incident);
       assigned.set(open, [...(assigned.get(open) ?? []), incident]);

@@ -53,6 +53,7 @@ async function upgrade(facts: ReturnType<typeof factsOf080>, accepted?: object) 
     return {
       faults: faults.map(({ acceptedUntilMs, text }) => `${acceptedUntilMs ? 'accepted: ' : ''}${text}`).sort(),
       starts: faults.map(({ sinceMs }) => sinceMs),
+      history: assessment.records.history.entries.map(({ cause, toMs }) => (toMs ? `ended: ${cause}` : cause)),
       accepted: verdict.acceptances?.map(({ thing }) => thing),
       ending: new Endings(input, verdict).findRecovery(
         earlierFindings.filter(({ cause }) => !cause),
@@ -79,7 +80,12 @@ describe('after an upgrade from 0.8', () => {
     ['the drive Drive 03 (7.1) of alpha is gone', factsOf080({ 'Drive 03': 'absent' }), { [BAY_3]: asserting(0) }],
   ])('"%s" keeps its start, and is only repaired by a repair', async (text, facts, readings) => {
     const read = await upgrade(facts);
-    expect(await read(readings)).toMatchObject({ faults: [text], starts: [60_000], ending: undefined });
+    expect(await read(readings)).toMatchObject({
+      faults: [text],
+      history: [text],
+      starts: [60_000],
+      ending: undefined,
+    });
     expect((await read({})).faults).toEqual([]);
   });
 
@@ -94,6 +100,7 @@ describe('after an upgrade from 0.8', () => {
 
   test.each([
     ['two parts are faulty', 'critical', { [BAY_3]: FAULT, [BAY_5]: FAULT }],
+    ['another part is faulty', 'critical', { [BAY_3]: 'unreadable', [BAY_5]: FAULT }],
     ['no part is faulty', 'critical', {}],
     ['the fault has got worse', 'warning', { [BAY_3]: FAULT }],
   ] as const)('the acceptance of a shared id ends if %s', async (_case, health, readings) => {

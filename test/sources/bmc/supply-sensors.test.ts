@@ -4,10 +4,12 @@ import { findingsOf, type Verdict } from '../../../src/verdict/verdict.ts';
 import {
   asCluster,
   asserting,
+  encodeRecords,
   noReading,
   type Readings,
-  type SensorBoard,
+  SensorBoard,
   tooHigh,
+  types,
   zero,
 } from '../../support/fakes/bmc/sensor-board.ts';
 import { start, viewsOf, watch } from '../../verdict/assessing.ts';
@@ -55,7 +57,7 @@ describe('a dead supply explains', () => {
     [
       'a sensor with its name and a wrong entity',
       intel,
-      { 'PS1 Status': FAILED, 'PS1 Temperature': tooHigh },
+      { 'PS1 Status': FAILED, 'PS1 Temperature': zero },
       'BmcPsuFailed',
     ],
     [
@@ -132,6 +134,47 @@ describe('other faults are still reported', () => {
   ])('%s', async (_fault, readings, expected) => {
     expect(summarize(await judge(asus, readings))).toEqual(expected);
   });
+});
+
+describe('a dead supply does not hide', () => {
+  const sensor = (name: string, type: number, entity: string) => ({ name, type, entity, readingType: 1 });
+  const board = new SensorBoard(
+    encodeRecords([
+      ...[1, 2, 3].map((n) => ({ name: `PSU#${n} Status`, type: types.supply, entity: `10.${n}` })),
+      ...['PSU#1 Fan', 'PS1~2Fan', 'PS3~4Fan', 'PSU5 Fan'].map((name) => sensor(name, types.fan, '29.1')),
+      sensor('PSU#1 Temp', types.temperature, '7.1'),
+      sensor('Inlet Temp', types.temperature, '10.1'),
+      sensor('12V', types.voltage, '10.0'),
+    ]),
+  );
+  const sagging = { isAvailable: true, value: 5, states: 0b11 };
+  const [explained, separate] = [['BmcPsuInputLost BmcSensorWarning'], ['BmcPsuInputLost', 'BmcSensorCritical']];
+
+  test.each([
+    ['its own heat', { 'PSU#1 Fan': zero, 'PSU#1 Temp': tooHigh }, explained],
+    ['a fan that may be its own', { 'PS1~2Fan': zero }, explained],
+    ['a fan of other supplies', { 'PS3~4Fan': zero }, separate],
+    ['a rail that sags', { '12V': sagging }, ['BmcPsuInputLost BmcSensorCritical']],
+    ['a hot room', { 'Inlet Temp': tooHigh }, separate],
+    ['the fan of an unlisted supply', { 'PSU5 Fan': zero }, ['BmcPsuInputLost', 'BmcSensorWarning']],
+  ])('%s', async (_fault, readings, incidents) => {
+    const verdict = await judge(board, { 'PSU#1 Status': INPUT_LOST, ...readings });
+    expect(summarize(verdict)).toEqual(['degraded', ...incidents]);
+  });
+});
+
+test('a supply that has left the list explains its fan', async () => {
+  const pass = watch();
+  const treeWith = (names: readonly string[], Reading: number, Health: string): Tree => ({
+    ...trees['ilo'],
+    '/redfish/v1/Chassis/1/Power': { PowerSupplies: names.map((Name) => ({ Name, Status: { Health: 'OK' } })) },
+    '/redfish/v1/Chassis/1/Thermal': { Fans: [{ Name: 'PSU_B Fan', Reading, Status: { Health } }] },
+  });
+  pass(asCluster(await readTree(treeWith(['PSU_A', 'PSU_B'], 900, 'OK'))));
+  const { incidents } = pass(asCluster(await readTree(treeWith(['PSU_A'], 0, 'Critical'))));
+  expect(incidents.map(({ cause, effects }) => [cause.check, ...effects.map(({ check }) => check)])).toEqual([
+    ['ExpectedMissing', 'BmcSensorWarning'],
+  ]);
 });
 
 test('a stopped fan does not count as repaired when its supply dies', async () => {

@@ -178,9 +178,18 @@ describe('a RAID volume', () => {
     pageOf(smartmon('sda', 'VOLUME1', values, 'scsi')).replace(/device_model="[^"]*"/, `product="${model}"`);
   const gap = { reason: expect.stringContaining('RAID volume'), remedy: expect.stringContaining('Redfish') };
 
-  test.each(['LOGICAL VOLUME', 'PERC H730P Mini', 'DELLBOSS VD', 'MR9361-8i', 'ServeRAID M5210', 'SMC3108'])(
-    'of the model %s is not verified, although its controller reports good health',
-    (model) => expect(new SmartHost().read(volume(model))).toMatchObject({ faults: [], verified: [], gaps: [gap] }),
+  test.each([
+    'LOGICAL VOLUME',
+    'PERC H730P Mini',
+    'DELLBOSS VD',
+    'MR9361-8i',
+    'ServeRAID M5210',
+    'SMC3108',
+    'MR416i-p Gen11',
+    'BOSS-N1',
+    'RS3DC080',
+  ])('of the model %s is not verified, although its controller reports good health', (model) =>
+    expect(new SmartHost().read(volume(model))).toMatchObject({ faults: [], verified: [], gaps: [gap] }),
   );
 
   test('is recognised without SMART data, and in a sample from Ceph', () => {

@@ -107,7 +107,9 @@ export const assertedStatesOf = ({ states }: SensorReport): string[] =>
 export interface SupplyOfSensor {
   /** The ids of all supplies that it may be. */
   readonly ids: readonly string[];
-  /** Whether the sensor's state says nothing new, because the supply delivers no power. */
+  /** Whether the BMC names exactly one supply. */
+  readonly isCertain: boolean;
+  /** Whether that supply delivers no power. If it is not certain: whether any of them is down, and the reading fits. */
   readonly isDown: boolean;
 }
 

@@ -200,8 +200,10 @@ function toReport(
 function supplyEntityOf(entry: Resource): string | undefined {
   const paths = listOf(entry, 'RelatedItem').map((item) => entryKeyOf(pathOf(item) ?? ''));
   const supplyPaths = paths.filter((path) => path.includes('powersupplies/'));
-  if (supplyPaths.length === 1) return supplyPaths[0];
-  return textOf(entry, 'PhysicalContext') === 'PowerSupply' ? '' : undefined;
+  const isInSupply = textOf(entry, 'PhysicalContext') === 'PowerSupply';
+  // A system fan links to everything that it cools.
+  if (supplyPaths.length === 1 && (isInSupply || paths.length === 1)) return supplyPaths[0];
+  return isInSupply ? '' : undefined;
 }
 
 /** Some releases of iLO 6 report a warning for all voltages, although they are within their limits. */

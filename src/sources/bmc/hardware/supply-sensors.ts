@@ -1,47 +1,80 @@
-import { isSupplyDown, type PowerSupply, type SensorReport, type SupplyOfSensor } from './hardware.ts';
+import {
+  type HealthState,
+  isSupplyDown,
+  type PowerSupply,
+  type SensorReport,
+  type SupplyOfSensor,
+} from './hardware.ts';
 
-/** A supply with its number in a name: `PSU1 AC Lost`, `SPD_FAN_PSU1_F`, `30-P/S 1`, `Power Supply Bay 2`. */
-const numberedSupply = /(?<![a-z])(?:PSU?|P\/S|PWS|P(?:owe|w)r[ _-]?Supply)[ ._-]?(?:(?:Bay|Slot)[ ._-]?)?(\d+)(~?)/i;
+/** A supply with its bay in a name: `PSU1 AC Lost`, `SPD_FAN_PSU1_F`, `30-P/S 1`, `Power Supply Bay 2`, `PSU_A`. */
+const supplyWithBay =
+  /(?<![a-z])(?:PSU?|P\/S|PWS|P(?:owe|w)r[ _-]?Supply)(?:[ ._-]?(?:Bay|Slot))?(?:[ ._#-]*(\d+)(?:~(\d))?|[ _-]([A-D])(?![a-z]))/i;
 
-/** The number of the supply that a name mentions. It is empty for a range, such as Supermicro's `PS1~4Fan RPM`. */
-function supplyNumberIn(name: string): string | undefined {
-  const [, number, range] = numberedSupply.exec(name) ?? [];
+/** The bays of the supplies that a name mentions. Supermicro's `PS1~4Fan RPM` has four. */
+function baysInName(name: string): readonly string[] {
+  const [, first, last = first, letter] = supplyWithBay.exec(name) ?? [];
   // HPE's `P/S 2 Zone` is a sensor on the board.
-  if (number === undefined || /\bzone$/i.test(name)) return undefined;
-  return range ? '' : String(Number(number));
+  if (/\bzone$/i.test(name)) return [];
+  if (letter) return [letter.toUpperCase()];
+  const length = first === undefined ? 0 : Math.max(1, Number(last) - Number(first) + 1);
+  return Array.from({ length }, (_, index) => String(Number(first) + index));
 }
 
-const numberOfSupply = ({ name, place = '' }: PowerSupply): string | undefined =>
-  supplyNumberIn(name) ?? /\d+$/.exec(place)?.[0];
+const bayInVendorName = ({ formerly, name }: PowerSupply): string | undefined => baysInName(formerly?.name ?? name)[0];
+
+const bayOf = (supply: PowerSupply): string | undefined =>
+  bayInVendorName(supply) ?? /\d+$/.exec(supply.place ?? '')?.[0];
 
 /** Whether a sensor's name mentions this supply. */
-export function namesSupply(sensorName: string, supply: PowerSupply): boolean {
-  const number = supplyNumberIn(sensorName);
-  return number !== undefined && number === numberOfSupply(supply);
-}
+export const namesSupply = (sensorName: string, supply: PowerSupply): boolean =>
+  baysInName(sensorName).includes(bayOf(supply) ?? '');
 
-function isBelowLimit({ health = 'ok', thresholds, value }: SensorReport): boolean {
-  if (health === 'ok' || health === 'absent' || value === undefined) return false;
-  return (
-    value === 0 || Object.entries(thresholds).some(([label, limit]) => label.startsWith('lower') && value <= limit)
+const exceedsLimit = ({ health = 'ok', thresholds, value }: SensorReport, side: 'lower' | 'upper'): boolean =>
+  health !== 'ok' &&
+  value !== undefined &&
+  Object.entries(thresholds).some(
+    ([label, limit]) => label.startsWith(side) && (side === 'lower' ? value <= limit : value >= limit),
   );
-}
 
 /** No server suffers from drawing too little power. Such a reading means that some supply delivers none. */
-export const isLowPower = (sensor: SensorReport): boolean =>
-  (sensor.quantity === 'power' || sensor.quantity === 'current') && isBelowLimit(sensor);
+const isLowPower = (sensor: SensorReport): boolean =>
+  (sensor.quantity === 'power' || sensor.quantity === 'current') &&
+  (exceedsLimit(sensor, 'lower') || (sensor.value === 0 && sensor.health === 'critical'));
 
-/** The supply that a sensor measures. The name counts most, because Intel gives `PS1 Fan2 Fail` the entity of supply 2. */
-export function findSupplyOf(sensor: SensorReport, supplies: readonly PowerSupply[]): SupplyOfSensor | undefined {
-  const { name, supplyEntity } = sensor;
-  const number = supplyNumberIn(name);
-  if (number === undefined && supplyEntity === undefined && !isLowPower(sensor)) return undefined;
+/** The name counts most, because Intel gives `PS1 Fan2 Fail` the entity of supply 2. */
+function listOwners({ name, supplyEntity }: SensorReport, supplies: readonly PowerSupply[]): readonly PowerSupply[] {
   const named = supplies.filter((supply) => namesSupply(name, supply));
+  if (named.some((supply) => bayInVendorName(supply) !== undefined)) return named;
   const linked = supplies.filter(({ entity }) => entity !== undefined && entity === supplyEntity);
-  const [supply, ...others] = named.length > 0 ? named : linked;
-  if (supply && others.length === 0) return { ids: [supply.id], isDown: isSupplyDown(supply) };
+  return linked.length > 0 ? linked : named;
+}
+
+/** The supply that a sensor measures. Undefined if it measures none. */
+export function findSupplyOf(sensor: SensorReport, supplies: readonly PowerSupply[]): SupplyOfSensor | undefined {
+  const hasBay = baysInName(sensor.name).length > 0;
+  // The air at the inlet of a supply is that of the whole server.
+  const isAssigned = sensor.supplyEntity !== undefined && !sensor.isInlet;
+  if (!hasBay && !isAssigned && !isLowPower(sensor)) return undefined;
+  const owners = listOwners(sensor, supplies);
+  const [owner] = owners;
+  if (owner && owners.length === 1) return { ids: [owner.id], isCertain: true, isDown: isSupplyDown(owner) };
+  const candidates = owner ? owners : supplies.filter((supply) => !hasBay || bayOf(supply) === undefined);
+  // Some BMCs no longer list a supply that was pulled.
+  const isUnlisted = candidates.length === 0 && supplies.length > 0;
   // The sensor may belong to a working supply, so a dead one only explains what the lack of power causes.
-  const candidates = supplies.filter((candidate) => !number || numberOfSupply(candidate) === undefined);
-  const isDown = isBelowLimit(sensor) && candidates.some((candidate) => candidate.isPresent && isSupplyDown(candidate));
-  return { ids: candidates.map(({ id }) => id), isDown };
+  const lacksPower = !sensor.value || isLowPower(sensor);
+  const isDown = lacksPower && (isUnlisted || candidates.some(isSupplyDown));
+  return { ids: candidates.map(({ id }) => id), isCertain: false, isDown };
+}
+
+/**
+ * The health by which a reading is judged. Undefined if the finding about a dead supply says it all. If that supply only
+ * may explain the reading, it is a warning.
+ */
+export function judgedHealthOf(sensor: SensorReport): HealthState | undefined {
+  const { health, supply } = sensor;
+  const isFaulty = health !== undefined && health !== 'ok' && health !== 'absent';
+  if (!isFaulty || !(supply?.isDown || isLowPower(sensor))) return health;
+  const isExplained = isLowPower(sensor) || (supply?.isCertain && !exceedsLimit(sensor, 'upper'));
+  return supply?.isDown && isExplained ? undefined : 'noncritical';
 }
