@@ -68,6 +68,7 @@ function faultCard(page: Page, row: DriveRow) {
     ],
     mayStop(page, row),
   ];
+  const knownFacts = facts.filter(([, value]) => value);
   return (
     <article class={`card incident ${status.look}`}>
       <div class="summary">
@@ -85,16 +86,16 @@ function faultCard(page: Page, row: DriveRow) {
           <Accept findings={[finding]} />
         </div>
       </div>
-      <dl class="more across">
-        {facts
-          .filter(([, value]) => value)
-          .map(([title, value]) => (
+      {knownFacts.length > 0 && (
+        <dl class="more across">
+          {knownFacts.map(([title, value]) => (
             <div>
               <dt>{title}</dt>
               <dd>{value}</dd>
             </div>
           ))}
-      </dl>
+        </dl>
+      )}
     </article>
   );
 }

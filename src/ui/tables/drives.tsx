@@ -39,7 +39,7 @@ export function driveRows({ facts, result, states }: Page, isShown = (_: Drive) 
         findings,
         whyUnknown: whyUnverified(drive, facts)?.reason,
         status: { look, word },
-        order: naturalKey(`${drive.member} ${bay ?? '~'} ${drive.device}`),
+        order: naturalKey(`${drive.member} ${bay ?? '~'} ${drive.device} ${drive.name}`),
       };
     })
     .sort((a, b) => (a.order < b.order ? -1 : 1));
