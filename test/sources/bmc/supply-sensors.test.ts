@@ -121,6 +121,11 @@ describe('other faults are still reported', () => {
       { ...lostFeed, 'PSU2 FAN1': zero },
       ['degraded', 'BmcPsuInputLost', 'BmcSensorCritical'],
     ],
+    [
+      'a fan of a supply whose state is unreadable',
+      { 'PSU1 AC Lost': 'unreadable', 'PSU1 PWR Detect': 'unreadable', 'PSU1 FAN1': zero } as const,
+      ['degraded', 'BmcSensorCritical'],
+    ],
     ['a fan of the server', { ...lostFeed, FAN1: zero }, ['degraded', 'BmcPsuInputLost', 'BmcSensorCritical']],
     ['two fans of the server', { FAN1: zero, FAN2: zero }, ['broken', 'BmcSensorCritical BmcSensorCritical']],
     ['the last supply', { ...lostFeed, 'PSU2 AC Lost': INPUT_LOST }, ['broken', 'BmcPsuInputLost BmcPsuInputLost']],

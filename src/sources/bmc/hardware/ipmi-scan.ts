@@ -66,7 +66,8 @@ export class IpmiScan {
   }
 
   sensors(): SensorScan {
-    const supplies = this.supplies().parts;
+    const { parts: supplies, unread: unreadSupplies } = this.supplies();
+    const hasAllSupplies = unreadSupplies.length === 0 && this.#inventory.skipped.undecodable === 0;
     const sensors: SensorReport[] = [];
     const unread: string[] = [];
     for (const [index, sensor] of this.#inventory.sensors.entries()) {
@@ -77,7 +78,7 @@ export class IpmiScan {
       }
       Object.assign(report, this.#parts.identities[index]);
       report.component = this.#parts.components.get(sensor);
-      report.supply = findSupplyOf(report, supplies);
+      report.supply = findSupplyOf(report, supplies, hasAllSupplies);
       sensors.push(report);
     }
     const skipped = { ...this.#inventory.skipped, failed: unread.length };

@@ -123,7 +123,7 @@ export class RedfishBmc implements Bmc {
     const sensors = listed.map((sensor, index) => ({
       ...sensor,
       ...identities[index],
-      supply: findSupplyOf(sensor, supplies),
+      supply: findSupplyOf(sensor, supplies, hasAllPowerData(tree)),
     }));
     return { sensors, skipped: {} };
   }
@@ -152,7 +152,7 @@ export class RedfishBmc implements Bmc {
   async power(signal: AbortSignal, reportItemError: ReportItemError = throwItemError): Promise<ServerPower> {
     const tree = await this.#readTree(signal, ['chassis', 'power'], reportItemError);
     // Without all chassis, the total is unknown.
-    return tree.unreadable.some(({ area }) => area === 'chassis' || area === 'power') ? {} : toServerPower(tree);
+    return hasAllPowerData(tree) ? toServerPower(tree) : {};
   }
 
   async eventLog(
@@ -245,6 +245,9 @@ interface WalkResult {
   readonly startedAt: number;
   readonly tree: RedfishTree;
 }
+
+const hasAllPowerData = ({ unreadable }: RedfishTree): boolean =>
+  !unreadable.some(({ area }) => area === 'chassis' || area === 'power');
 
 function reportUnreadable({ unreadable }: RedfishTree, areas: readonly Area[], reportItemError: ReportItemError): void {
   for (const { area, error, path } of unreadable) if (areas.includes(area)) reportItemError(path, error);

@@ -49,8 +49,15 @@ function listOwners({ name, supplyEntity }: SensorReport, supplies: readonly Pow
   return linked.length > 0 ? linked : named;
 }
 
-/** The supply that a sensor measures. Undefined if it measures none. */
-export function findSupplyOf(sensor: SensorReport, supplies: readonly PowerSupply[]): SupplyOfSensor | undefined {
+/**
+ * The supply that a sensor measures. Undefined if it measures none.
+ * @param isComplete whether all supplies were read. An unread one may work.
+ */
+export function findSupplyOf(
+  sensor: SensorReport,
+  supplies: readonly PowerSupply[],
+  isComplete: boolean,
+): SupplyOfSensor | undefined {
   const hasBay = baysInName(sensor.name).length > 0;
   // The air at the inlet of a supply is that of the whole server.
   const isAssigned = sensor.supplyEntity !== undefined && !sensor.isInlet;
@@ -60,7 +67,7 @@ export function findSupplyOf(sensor: SensorReport, supplies: readonly PowerSuppl
   if (owner && owners.length === 1) return { ids: [owner.id], isCertain: true, isDown: isSupplyDown(owner) };
   const candidates = owner ? owners : supplies.filter((supply) => !hasBay || bayOf(supply) === undefined);
   // Some BMCs no longer list a supply that was pulled.
-  const isUnlisted = candidates.length === 0 && supplies.length > 0;
+  const isUnlisted = isComplete && candidates.length === 0 && supplies.length > 0;
   // The sensor may belong to a working supply, so a dead one only explains what the lack of power causes.
   const lacksPower = !sensor.value || isLowPower(sensor);
   const isDown = lacksPower && (isUnlisted || candidates.some(isSupplyDown));
