@@ -194,7 +194,7 @@ export class Assessment {
     const findings = allFindingsOf(draft);
     const isRebooting = listRebootSigns(findings, input).length > 0;
     const recovered = past.recoveries.complete;
-    const splitThings = listSplitThings(input.facts);
+    const splitThings = acceptances.size === 0 ? [] : listSplitThings(input.facts);
     const situation = { findings, previousFindings, targets, nowMs, isRebooting, recovered, splitThings };
     const added = settle(acceptances, situation);
     const verdict =

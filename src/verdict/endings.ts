@@ -57,6 +57,7 @@ export class Endings {
   }
 
   #isOver(old: DatedFinding, known: ReadonlySet<string> | undefined): boolean {
+    // The fault goes on under a new id.
     if (this.#formerKeys.has(old.key) && !this.#byThing.has(old.thing)) return false;
     const mayReplace = (one: DatedFinding) => known?.has(one.key) === false && !isMilder(one, old);
     const current = this.#byThing.get(old.thing) ?? [];

@@ -18,20 +18,25 @@ import { forEachServer, needsBmc } from './servers.ts';
 
 type Supply = BmcFacts['powerSupplies'][number];
 
-function identifySupply(supply: Supply, owner: string, check: FaultName): Pick<Fault, 'thing' | 'formerId'> {
-  const { aliases = [], formerly = supply, id } = supply;
-  const thing = thingOf('supply', owner, id);
+function describeSupply(
+  supply: Supply,
+  owner: string,
+  check: FaultName,
+  state: Fault['state'],
+  stateText: string,
+): Fault {
+  const { aliases = [], formerly = supply, id, name } = supply;
   const former = [formerly, ...aliases].find((other) => other.id !== id);
-  return former ? { thing, formerId: { check, thing: thingId('supply', owner, former.id) } } : { thing };
+  return {
+    state,
+    thing: thingOf('supply', owner, id),
+    name: `${name} of ${owner}`,
+    labels: { member: owner, psu: name, id },
+    text: `power supply ${name} of ${owner} ${stateText}`,
+    items: severityItems(['has failed', 'has no input power'].includes(stateText)),
+    ...(former && { formerId: { check, thing: thingId('supply', owner, former.id) } }),
+  };
 }
-
-const describeSupply = ({ id, name }: Supply, owner: string, state: Fault['state'], stateText: string) => ({
-  state,
-  name: `${name} of ${owner}`,
-  labels: { member: owner, psu: name, id },
-  text: `power supply ${name} of ${owner} ${stateText}`,
-  items: severityItems(['has failed', 'has no input power'].includes(stateText)),
-});
 
 /** A supply that never had a state is only not verified. Without any reading, its earlier presence counts as one. */
 const hadState = (supply: Supply, target: string, hasSeen: HasSeen): boolean =>
@@ -46,7 +51,7 @@ const findSupplies = (severities: Readonly<Record<string, Fault['state']>>): Fin
       // Many BMCs do not report the state of power supplies while the server is off.
       if (state === undefined || (state === 'unknown' && powerOn === false)) return [];
       if (state === 'unknown' && !hadState(supply, target, hasSeen)) return [];
-      return [{ ...identifySupply(supply, owner, check), ...describeSupply(supply, owner, state, stateText) }];
+      return [describeSupply(supply, owner, check, state, stateText)];
     }),
   );
 
@@ -157,10 +162,9 @@ const bmcPsuRemoved = defineFault({
   check: {
     part: 'hardware',
     find: forEachServer(({ bmc, owner, target }, { check, hasSeen }) =>
-      removedSupplies(bmc, target, hasSeen).map((supply) => ({
-        ...identifySupply(supply, owner, check),
-        ...describeSupply(supply, owner, 'degraded', 'was removed'),
-      })),
+      removedSupplies(bmc, target, hasSeen).map((supply) =>
+        describeSupply(supply, owner, check, 'degraded', 'was removed'),
+      ),
     ),
   },
   alert: {

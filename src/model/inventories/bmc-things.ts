@@ -71,11 +71,9 @@ function listComponents(
 }
 
 /** The fan of a supply loses its reading, or leaves the list, when the supply is unplugged or pulled. */
-function isFanUnread({ fans = [], powerSupplies = [], unreadSensors = [] }: Partial<BmcFacts>) {
+function isFanUnread({ powerSupplies = [], unpoweredSensors = [], unreadSensors = [] }: Partial<BmcFacts>) {
   const isUnread = isAmong(unreadSensors);
-  const unpowered = fans
-    .filter(({ supply }) => supply?.isDown)
-    .map(({ name, number }) => componentName({ id: number, name }));
+  const unpowered = unpoweredSensors.map(({ name, number }) => componentName({ id: number, name }));
   const down = powerSupplies.filter(isSupplyDown);
   return (name: string): boolean =>
     isUnread(name) || unpowered.includes(name) || down.some((supply) => namesSupply(name, supply));

@@ -52,7 +52,7 @@ export interface BmcFacts {
   /** Fans and other sensors with a reading that are beyond a limit, unless a dead supply fully explains that. */
   readonly faultySensors: readonly FaultySensor[];
   /** Fans and other sensors with a reading whose supply is down. */
-  readonly unpoweredSensors: readonly Pick<SensorReport, 'name' | 'number' | 'shared' | 'supply'>[];
+  readonly unpoweredSensors: readonly Pick<SensorReport, 'name' | 'number'>[];
   /** Drives, memory, processors and other components with a health state. */
   readonly components: readonly Component[];
 }

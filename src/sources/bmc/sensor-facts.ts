@@ -1,5 +1,11 @@
 import type { BmcFacts, FaultySensor } from './facts.ts';
-import { assertedStatesOf, type HealthState, healthStates, type SensorReport } from './hardware/hardware.ts';
+import {
+  assertedStatesOf,
+  type HealthState,
+  healthStates,
+  isFaultyHealth,
+  type SensorReport,
+} from './hardware/hardware.ts';
 import { judgedHealthOf } from './hardware/supply-sensors.ts';
 
 /** Matches the states of IPMI's generic event type 0Bh (redundancy). */
@@ -8,14 +14,11 @@ const isRedundancy = (state: string): boolean => /redundan|insufficient_resource
 /** Fan sensors without a quantity only report redundancy or presence, so they do not count as fans. */
 const isFan = ({ kind, quantity }: SensorReport): boolean => kind === 'fan' && quantity !== undefined;
 
-const isFaulty = (health: HealthState | undefined): health is FaultySensor['health'] =>
-  health !== undefined && health !== 'ok' && health !== 'absent';
-
 function listFaultySensors(reports: readonly SensorReport[]): readonly FaultySensor[] {
   const faulty: FaultySensor[] = [];
   for (const report of reports) {
     const health = judgedHealthOf(report);
-    if (!isFaulty(health) || (report.states.length > 0 && !isFan(report))) continue;
+    if (!isFaultyHealth(health) || (report.states.length > 0 && !isFan(report))) continue;
     const { component, isInlet, kind, states, supplyEntity, ...sensor } = report;
     faulty.push({ ...sensor, health });
   }
@@ -30,7 +33,7 @@ function toStateFacts(report: SensorReport): BmcFacts['sensorStates'][number] {
     kind,
     states: assertedStatesOf(report),
     reportsPresence: states.some(({ name }) => name === 'presence_detected' || name === 'drive_presence'),
-    isUnhealthy: isFaulty(health),
+    isUnhealthy: isFaultyHealth(health),
     shared,
     supply,
     component,
@@ -56,7 +59,7 @@ export function toSensorFacts(reports: readonly SensorReport[]): Partial<BmcFact
     faultySensors: listFaultySensors(reports),
     unpoweredSensors: reports
       .filter(({ quantity, supply }) => quantity && supply?.isDown)
-      .map(({ name, number, shared, supply }) => ({ name, number, shared, supply })),
+      .map(({ name, number }) => ({ name, number })),
     redundancies: reports.flatMap(({ kind, name, states }) =>
       states.flatMap((state) =>
         state.isAsserted && isRedundancy(state.name) ? [{ sensor: name, kind, state: state.name }] : [],

@@ -71,6 +71,9 @@ export type Identity = Readonly<Partial<Record<'manufacturer' | 'product' | 'boa
 export const healthStates = ['ok', 'noncritical', 'critical', 'nonrecoverable', 'absent'] as const;
 export type HealthState = (typeof healthStates)[number];
 
+export const isFaultyHealth = (health: HealthState | undefined): health is Exclude<HealthState, 'ok' | 'absent'> =>
+  health !== undefined && health !== 'ok' && health !== 'absent';
+
 export type ThresholdLabel = `${'lower' | 'upper'}_${'noncritical' | 'critical' | 'nonrecoverable'}`;
 
 /** Units: °C, rpm, ratio of the maximum speed, volts, amperes, watts. */

@@ -26,8 +26,8 @@ export function listParts(sensors: readonly Sensor[]): IpmiParts {
 
 /** The name of a sensor, or that of its part if other sensors have the same name. */
 export function nameOfSensor(sensor: Sensor, allSensors: readonly Sensor[]): string {
-  if (!allSensors.some((other) => other !== sensor && other.name === sensor.name)) return sensor.name;
-  const { components, supplies } = listParts(allSensors);
+  const { components, identities, supplies } = listParts(allSensors);
+  if (!identities[allSensors.indexOf(sensor)]?.shared?.name) return sensor.name;
   const part = components.get(sensor) ?? supplies.find(({ sensors }) => sensors.includes(sensor))?.supply;
   return part?.name ?? sensor.name;
 }

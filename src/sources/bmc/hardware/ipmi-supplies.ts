@@ -14,7 +14,10 @@ export type SensedPart<T = Part> = T & { readonly sensors: readonly [Sensor, ...
 const isPowerSupplySensor = ({ eventReadingType, sensorType }: Sensor): boolean =>
   sensorType === 0x08 && eventReadingType === 0x6f;
 
-/** The start of a sensor's name that names its supply: `PSU1` of `PSU1 AC Lost`, `PS 2`, `Power Supply 1`. */
+/**
+ * The start of a sensor's name that names its supply: `PSU1` of `PSU1 AC Lost`, `PS 2`, `Power Supply 1`. Released ids
+ * depend on it, so it is narrower than the pattern in supply-sensors.ts.
+ */
 const supplyPrefix = /^(?:PSU?|PWS|P(?:owe|w)r[ _-]?Supply)[ _-]?(\d+)/i;
 
 /** `PS1 Status` is the sensor of the power supply PS1. */

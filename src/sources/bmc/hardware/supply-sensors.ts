@@ -1,5 +1,6 @@
 import {
   type HealthState,
+  isFaultyHealth,
   isSupplyDown,
   type PowerSupply,
   type SensorReport,
@@ -80,8 +81,7 @@ export function findSupplyOf(
  */
 export function judgedHealthOf(sensor: SensorReport): HealthState | undefined {
   const { health, supply } = sensor;
-  const isFaulty = health !== undefined && health !== 'ok' && health !== 'absent';
-  if (!isFaulty || !(supply?.isDown || isLowPower(sensor))) return health;
+  if (!isFaultyHealth(health) || !(supply?.isDown || isLowPower(sensor))) return health;
   const isExplained = isLowPower(sensor) || (supply?.isCertain && !exceedsLimit(sensor, 'upper'));
   return supply?.isDown && isExplained ? undefined : 'noncritical';
 }
