@@ -8,6 +8,7 @@ import {
   splitConnectionSecret,
 } from '../../../src/protocols/ceph-monitor/frame-secure.ts';
 import { plainFrames, sealedFrames } from '../../support/fakes/ceph-messenger/frames.ts';
+import { checksumOf } from './checksum.ts';
 
 const secret = Buffer.from(Array.from({ length: 64 }, (_, i) => i * 3));
 const { key, receiveNonce, sendNonce } = splitConnectionSecret(secret);
@@ -163,15 +164,3 @@ describe('rejects a header with', () => {
     expect(() => decodeAll(new FrameDecoder(crcParser, MAX_BYTES), [bytes])).toThrow('aborted by the sender');
   });
 });
-
-/** Calculated bit by bit from the polynomial. */
-function checksumOf(bytes: Buffer): Buffer {
-  let sum = 0;
-  for (const byte of bytes) {
-    sum = (sum ^ byte) >>> 0;
-    for (let bit = 0; bit < 8; bit++) sum = (sum & 1 ? (sum >>> 1) ^ 0x82f63b78 : sum >>> 1) >>> 0;
-  }
-  const checksum = Buffer.alloc(4);
-  checksum.writeUInt32LE(sum);
-  return checksum;
-}

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { MonitorClient, type MonitorClientOptions } from '../../../../src/protocols/ceph-monitor/client.ts';
 import { encodeCommand, readCommands, requiredCapabilities } from '../../../../src/protocols/ceph-monitor/commands.ts';
 import { type CephKey, readKeyring } from '../../../../src/protocols/ceph-monitor/key.ts';
+import { checksumOf } from '../../../protocols/ceph-monitor/checksum.ts';
 import { generousTimeout } from '../../../support/eventually.ts';
 import { type FakeCephMonitor, fakeKeyring, startFakeCephMonitor } from '../../../support/fakes/ceph-cluster.ts';
 
@@ -177,7 +178,7 @@ describe('an invalid response', () => {
       if (step !== 'challenge') return send(bytes);
       const head = Buffer.from(bytes.subarray(0, 32));
       head.writeUInt32LE(0xfffffff0, 2);
-      send(Buffer.concat([head.subarray(0, 28), crcOf(head.subarray(0, 28))]));
+      send(Buffer.concat([head.subarray(0, 28), checksumOf(head.subarray(0, 28))]));
     };
     await expect(openClient({}, [firstMonitor()]).connect(generousTimeout())).rejects.toMatchObject({
       code: 'too_large',
@@ -322,14 +323,3 @@ test('the required capabilities include every command', () => {
     expect(requiredCapabilities).toContain(`allow command "${prefix}"`);
   expect(encodeCommand(readCommands.health)).toBe('{"prefix":"health","detail":"detail","format":"json"}');
 });
-
-function crcOf(bytes: Buffer): Buffer {
-  let sum = 0;
-  for (const byte of bytes) {
-    sum = (sum ^ byte) >>> 0;
-    for (let bit = 0; bit < 8; bit++) sum = (sum & 1 ? (sum >>> 1) ^ 0x82f63b78 : sum >>> 1) >>> 0;
-  }
-  const checksum = Buffer.alloc(4);
-  checksum.writeUInt32LE(sum);
-  return checksum;
-}

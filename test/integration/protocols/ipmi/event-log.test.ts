@@ -9,6 +9,14 @@ type SelState = Awaited<ReturnType<SelReader['read']>>;
 
 const start = useBoard();
 
+const startWithFullLog = () =>
+  start((run) => (netFn, command, data, privilege) => {
+    const answer = run(netFn, command, data, privilege);
+    // Three entries, and no space for more.
+    if (netFn === 10 && command === 0x40) answer.splice(2, 4, 3, 0, 0, 0);
+    return answer;
+  });
+
 const event = (sensorType: number, deasserted = false) => ({
   sensorType,
   sensorNumber: 1,
@@ -106,12 +114,7 @@ test('an empty log has 0 entries and no counts', async () => {
 });
 
 test('continues at the end of a full log that overwrites its oldest entries', async () => {
-  const { ask, board } = start((run) => (netFn, command, data, privilege) => {
-    const answer = run(netFn, command, data, privilege);
-    // Three entries, and no space for more.
-    if (netFn === 10 && command === 0x40) answer.splice(2, 4, 3, 0, 0, 0);
-    return answer;
-  });
+  const { ask, board } = startWithFullLog();
   const reader = new SelReader();
   await reader.read(ask);
   board.events.splice(0, 2);
@@ -177,12 +180,7 @@ describe('existing entries', () => {
   });
 
   test('that a full log has overwritten are not counted', async () => {
-    const { ask, board } = start((run) => (netFn, command, data, privilege) => {
-      const answer = run(netFn, command, data, privilege);
-      // Three entries, and no space for more.
-      if (netFn === 10 && command === 0x40) answer.splice(2, 4, 3, 0, 0, 0);
-      return answer;
-    });
+    const { ask, board } = startWithFullLog();
     const reader = new SelReader();
     const before = countByGroup(await reader.read(ask));
     expect(Object.values(before ?? {})).toEqual([1, 1, 1]);

@@ -7,8 +7,8 @@ import { bmc as source } from '../../../../src/sources/bmc/index.ts';
 import type { RedfishFake } from '../../../support/fakes/bmc/redfish.ts';
 import type { Tree } from './redfish-trees.ts';
 
-/** Metrics of a BMC, and resources that could not be read. */
-export async function read({ bmc }: RedfishFake) {
+/** Runs a complete cycle of the source. */
+export async function collect({ bmc }: RedfishFake) {
   const snapshot = await runCycle({
     source,
     spec: {
@@ -24,9 +24,15 @@ export async function read({ bmc }: RedfishFake) {
     log: pino({ level: 'silent' }),
     clock: systemClock,
   });
-  const lines = Buffer.concat(expose(snapshot.texts)).toString().split('\n');
-  const failures = snapshot.outcomes.flatMap(({ failure }) => failure?.message ?? []);
-  return { lines: lines.filter((line) => /^bmc_(?!clock|requests|retries|sessions)/.test(line)), failures };
+  const failures = snapshot.outcomes.flatMap(({ failure }) => failure ?? []);
+  return { failures, text: Buffer.concat(expose(snapshot.texts)).toString() };
+}
+
+/** Metrics of a BMC, and resources that could not be read. */
+export async function read(fake: RedfishFake) {
+  const { failures, text } = await collect(fake);
+  const lines = text.split('\n').filter((line) => /^bmc_(?!clock|requests|retries|sessions)/.test(line));
+  return { lines, failures: failures.map(({ message }) => message) };
 }
 
 /** All installed parts of a tree that have a status: the path of the resource, and the keys that lead to the part in it. */

@@ -1,11 +1,7 @@
 import fc from 'fast-check';
-import pino from 'pino';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { buildResources } from '../../../../../src/demo/bmc/redfish-resources.ts';
-import { systemClock } from '../../../../../src/engine/clock.ts';
-import { runCycle } from '../../../../../src/engine/cycle.ts';
-import { expose } from '../../../../../src/engine/text/exposition.ts';
-import { bmc as source } from '../../../../../src/sources/bmc/index.ts';
+import { collect } from '../../../../sources/bmc/hardware/redfish-parts.ts';
 import { type RedfishFake, startRedfish } from '../../../../support/fakes/bmc/redfish.ts';
 
 let fake: RedfishFake;
@@ -21,31 +17,16 @@ afterAll(() => fake.close());
 
 /** Runs a complete cycle of the source, checks its errors, and returns the page. */
 async function cycle() {
-  const { failures, text } = await collect();
+  const { failures, text } = await collectCodes();
   // No response of the BMC may cause another error code, such as `internal`.
   expect(failures.filter((code) => !['protocol', 'unsupported', 'too_large', 'connect'].includes(code))).toEqual([]);
   expect(text).not.toMatch(/ (NaN|[+-]Inf)$/m);
   return text;
 }
 
-async function collect() {
-  const snapshot = await runCycle({
-    source,
-    spec: {
-      name: 'abydos',
-      client: {
-        member: 'abydos',
-        address: '192.0.2.1',
-        bmc: fake.bmc,
-        hasVendorLogin: () => false,
-      },
-    },
-    settings: { timeout: 60_000 },
-    log: pino({ level: 'silent' }),
-    clock: systemClock,
-  });
-  const failures = snapshot.outcomes.flatMap(({ failure }) => failure?.code ?? []);
-  return { failures, text: Buffer.concat(expose(snapshot.texts)).toString() };
+async function collectCodes() {
+  const { failures, text } = await collect(fake);
+  return { failures: failures.map(({ code }) => code), text };
 }
 
 /** All resources that a cycle reads, and the names of their properties. */
@@ -138,7 +119,7 @@ test('a truncated or oversized body has its own error code', async () => {
       const complete = JSON.stringify(resources.get(path));
       const truncated = complete.slice(0, Math.floor((complete.length * percent) / 101));
       fake.faults.set(path, (response) => void response.end(isHuge ? `{"a":"${'x'.repeat(1_000_001)}"}` : truncated));
-      const { failures } = await collect();
+      const { failures } = await collectCodes();
       expect(new Set(failures)).toEqual(new Set([isHuge ? 'too_large' : 'protocol']));
     }),
     { numRuns: 30 },
