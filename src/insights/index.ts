@@ -17,6 +17,7 @@ import { routes } from './routes.ts';
 import { sensors } from './sensors.ts';
 import { survival } from './survival.ts';
 import { unreported } from './unreported.ts';
+import { usage } from './usage.ts';
 import { vrrp } from './vrrp.ts';
 
 export const insights: readonly AnyInsight[] = [
@@ -32,6 +33,7 @@ export const insights: readonly AnyInsight[] = [
   drives,
   cables,
   links,
+  usage,
   memory,
   sensors,
   redundancy,

@@ -8,6 +8,10 @@ const used = gauge('rackwatch_member_memory_used_bytes', {
   help: 'Used memory of the host, without page cache and without the cache of ZFS above its minimum.',
   labels,
 });
+const upperBound = gauge('rackwatch_member_memory_used_upper_bound_bytes', {
+  help: 'Used memory of the host including the cache of ZFS, while the size of that cache is unknown.',
+  labels,
+});
 const total = gauge('rackwatch_member_memory_total_bytes', {
   help: 'Total memory of the host, from the source of its used memory.',
   labels,
@@ -16,11 +20,11 @@ const total = gauge('rackwatch_member_memory_total_bytes', {
 export const memory = defineInsight({
   name: 'memory',
   help: 'The memory of each host as pages, checks and preflight count it, from node_exporter or else from the server.',
-  metrics: [used, total],
+  metrics: [used, upperBound, total],
   derive({ emit, facts }) {
     for (const { isUpperBound, member, totalBytes, usedBytes } of hostMemories(facts).values()) {
       emit(total, { member }, totalBytes);
-      if (!isUpperBound) emitKnown(emit, used, { member }, usedBytes);
+      emitKnown(emit, isUpperBound ? upperBound : used, { member }, usedBytes);
     }
   },
 });

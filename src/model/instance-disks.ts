@@ -27,4 +27,10 @@ export const instanceDisks = oncePerView((facts): readonly DiskFacts[] => {
   ];
 });
 
+/** By `PROJECT/NAME`. */
+export const rootDisks = oncePerView((facts): ReadonlyMap<string, DiskFacts> => {
+  const roots = instanceDisks(facts).filter(({ isRoot }) => isRoot);
+  return new Map(roots.map((disk) => [instanceName(disk), disk]));
+});
+
 type ReadOnlyDisk = LxdFacts['readOnlyDisks'][number];

@@ -1,6 +1,5 @@
 import { onTestFinished, vi } from 'vitest';
 import { noTimes, type Subject } from '../../src/archive/uptime.ts';
-import type { Snapshot } from '../../src/engine/snapshot.ts';
 import { MINUTE_MS } from '../../src/engine/units.ts';
 import { reportOf } from '../../src/report/report.ts';
 import { findWeek } from '../../src/report/weeks.ts';
@@ -31,7 +30,7 @@ export const clusterWith = (web: object = {}, facts: object = {}, statuses = {})
   );
 
 export const withMemory = (bytes: number) =>
-  clusterWith({}, { memoryWithoutCache: [{ project: 'p', name: 'web', bytes, totalBytes: 1e12 }] });
+  clusterWith({}, { instanceUsage: [{ project: 'p', name: 'web', memoryBytes: bytes }] });
 
 /** A `serve` with a clock that the test moves. By default, it starts on Monday of 2026-W52. */
 export class Serving {
@@ -49,10 +48,12 @@ export class Serving {
     return this.assessment.records;
   }
 
-  read(observed: ObservedCluster, texts: Snapshot['texts'] = []): this {
+  read(observed: ObservedCluster): this {
     const views = viewsOf(structuredClone(observed)).map((view) => ({
       ...view,
-      ...(view.snapshot && { snapshot: { ...view.snapshot, source: view.source, texts, takenAt: this.nowMs } }),
+      ...(view.snapshot && {
+        snapshot: { ...view.snapshot, source: view.source, target: view.target, texts: [], takenAt: this.nowMs },
+      }),
     }));
     this.assessment.update(views, this.nowMs);
     return this;

@@ -21,10 +21,12 @@ const viewOf = (source: string, target: string, minute: number, lines: readonly 
   };
 };
 
-const member = (name: string, minute: number, lines: readonly string[]) =>
-  viewOf('incus', name, minute, lines, { host: { member: name, cpus: 4, memoryTotalBytes: 8, memoryUsedBytes: 2 } });
-const cpu = (mode: string, seconds: number) =>
-  `incus_cpu_seconds_total{mode="${mode}",name="a",project="p"} ${seconds}`;
+/** @param cpuSeconds of its only instance, since that has appeared there */
+function member(name: string, minute: number, cpuSeconds?: number) {
+  const host = { member: name, cpus: 4, memoryTotalBytes: 8, memoryUsedBytes: 2 };
+  const instanceUsage = cpuSeconds === undefined ? [] : [{ project: 'p', name: 'a', cpuSeconds }];
+  return viewOf('incus', name, minute, [], { host, instanceUsage, instancesCpuSeconds: cpuSeconds ?? 0 });
+}
 
 function record(...minutes: readonly (readonly TargetView[])[]): Usage {
   const usage = new Usage();
@@ -41,28 +43,20 @@ test('a label value that looks like other labels stays one value', () => {
   ]);
 });
 
-test('idle time, loopback and the bridges of a guest are no usage', () => {
-  const received = (device: string, n: number) =>
-    `incus_network_receive_bytes_total{device="${device}",name="a",project="p"} ${n}`;
-  const lines = (n: number) => [
-    ...['user', 'system', 'idle'].map((mode) => cpu(mode, n)),
-    ...['eth0', 'lo', 'docker0'].map((device) => received(device, n)),
-  ];
-  const usage = record([member('m1', 0, lines(0))], [member('m1', 1, lines(60))]);
-  expect(usage.now('instanceCpu', 'p/a')).toBe(2);
-  expect(usage.now('instanceReceive', 'p/a')).toBe(1);
-  expect(usage.now('serverCpu', 'm1')).toBe(0.5);
+test('without node_exporter, the instances stand for their server', () => {
+  const usage = record([member('m1', 0, 0)], [member('m1', 1, 120)]);
+  expect([usage.now('instanceCpu', 'p/a'), usage.now('serverCpu', 'm1')]).toEqual([2, 0.5]);
 });
 
-test('an instance that has stopped has no usage, and one that has moved keeps it', () => {
-  const before = [0, 1].map((minute) => [member('m1', minute, [cpu('user', 60 * minute)]), member('m2', minute, [])]);
-  const after = (lines: readonly string[]) => record(...before, [member('m1', 2, []), member('m2', 2, lines)]);
-  expect(after([]).now('instanceCpu', 'p/a')).toBeUndefined();
-  expect(after([cpu('user', 120)]).now('instanceCpu', 'p/a')).toBe(1);
+test('an instance that has stopped has no usage, and one that has moved gets it from its new member', () => {
+  const before = [0, 1].map((minute) => [member('m1', minute, 60 * minute), member('m2', minute)]);
+  const after = (minute: number, cpuSeconds?: number) => [member('m1', minute), member('m2', minute, cpuSeconds)];
+  expect(record(...before, after(2)).now('instanceCpu', 'p/a')).toBeUndefined();
+  expect(record(...before, after(2, 0), after(3, 60)).now('instanceCpu', 'p/a')).toBe(1);
 });
 
 test('a target that does not answer has no values, and makes the totals partial', () => {
-  const [m1, m2] = [member('m1', 0, []), member('m2', 0, [])];
+  const [m1, m2] = [member('m1', 0), member('m2', 0)];
   expect(record([m1, m2]).now('totalMemory', '')).toBe(4);
   const usage = record([m1, m2], [m1, { ...m2, up: false }]);
   expect(usage.now('serverMemory', 'm2')).toBeUndefined();
@@ -71,8 +65,8 @@ test('a target that does not answer has no values, and makes the totals partial'
 
 test('the values of deleted instances are freed after their hour', () => {
   const listed = (minute: number) => viewOf('incus', 'instances', minute, [], { instances: [] });
-  const later = Array.from({ length: 60 }, (_, i) => [member('m1', i + 1, []), listed(i + 1)]);
-  expect([...record([member('m1', 0, [cpu('user', 1)])], ...later).ids('instanceCpu')]).toEqual([]);
+  const later = Array.from({ length: 60 }, (_, i) => [member('m1', i + 1), listed(i + 1)]);
+  expect([...record([member('m1', 0, 1)], ...later).ids('instanceCpu')]).toEqual([]);
 });
 
 test('one disk has the same usage as a pool and as a file system', () => {

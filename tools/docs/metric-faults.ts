@@ -10,6 +10,10 @@ const informativeMetrics = `
   lxd_project_images lxd_project_images_size_bytes lxd_network_forwards lxd_network_load_balancers lxd_operations_running
   lxd_events_connected rackwatch_lifecycle_events_total lxd_link_receive_packets_total lxd_link_transmit_packets_total
   lxd_link_mtu_bytes rackwatch_layer_unread rackwatch_member_fan_speed_rpm
+  rackwatch_instance_cpu_seconds_total rackwatch_instance_cpu_limit_cores rackwatch_member_cpus
+  rackwatch_instance_network_receive_bytes_total rackwatch_instance_network_transmit_bytes_total
+  rackwatch_instance_disk_read_bytes_total rackwatch_instance_disk_written_bytes_total
+  rackwatch_member_memory_used_upper_bound_bytes
 
   rackwatch_ceph_mons rackwatch_ceph_mon_leader rackwatch_ceph_quorum_age_seconds
   rackwatch_ceph_filesystem_ranks_wanted rackwatch_ceph_daemons rackwatch_ceph_pool_copies rackwatch_ceph_pool_min_copies
@@ -158,7 +162,10 @@ const metricsByAlert = {
   RackwatchCollectorFailing: 'rackwatch_collector_success rackwatch_collector_errors_total',
   TargetSilent: 'rackwatch_snapshot_age_seconds',
   RackwatchConfigReloadFailed: 'rackwatch_config_last_reload_success_timestamp_seconds',
-  InstanceDiskNearlyFull: 'lxd_instance_disk_size_bytes lxd_volume_used_bytes',
+  InstanceDiskNearlyFull: `lxd_instance_disk_size_bytes lxd_volume_used_bytes
+    rackwatch_instance_root_disk_used_bytes rackwatch_instance_root_disk_size_bytes`,
+  InstanceMemoryExhausted: 'rackwatch_instance_memory_used_bytes rackwatch_instance_memory_limit_bytes',
+  HostCpuSaturated: 'rackwatch_member_cpu_seconds_total',
   SnapshotOverdue: 'lxd_instance_newest_snapshot_timestamp_seconds lxd_volume_newest_snapshot_timestamp_seconds',
   HostOverheating: 'rackwatch_member_temperature_celsius rackwatch_member_temperature_critical_celsius',
   MemberMemoryFull:

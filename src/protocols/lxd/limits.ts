@@ -43,6 +43,16 @@ export function parseCpus(text: string | undefined): number | undefined {
   return pinned.size;
 }
 
+/**
+ * Converts a hard `limits.cpu.allowance` such as `25ms/100ms` to cores. A percentage is only a weight, and limits nothing.
+ * https://documentation.ubuntu.com/lxd/latest/reference/instance_options/#allowance-and-priority-container-only
+ */
+export function parseAllowance(text: string | undefined): number | undefined {
+  const [, quotaMs, periodMs] = /^(\d+)(?:ms)?\/(\d+)(?:ms)?$/.exec(text?.trim() ?? '') ?? [];
+  const cores = Number(quotaMs) / Number(periodMs);
+  return cores > 0 && Number.isFinite(cores) ? cores : undefined;
+}
+
 /** Parses a boolean value of LXD's configuration; undefined if it is not set. */
 export const parseBoolean = (text: string | undefined): boolean | undefined =>
   text ? ['true', '1', 'yes', 'on'].includes(text.toLowerCase()) : undefined;

@@ -19,7 +19,11 @@ export interface MemberContext {
   /** Name of the release if it never refreshes `/1.0/resources`. */
   readonly frozenRelease: string | undefined;
   hasExtension(extension: string): boolean;
-  readonly instances: { compareAgents(agents: ReadonlyMap<string, boolean>): void };
+  readonly instances: {
+    /** The last list, which is empty before the first one. */
+    readonly listed: readonly Instance[];
+    compareAgents(agents: ReadonlyMap<string, boolean>): void;
+  };
   readonly networks: Pick<ManagedNetworks, 'all'>;
   /** Whether the last list of warnings has such a one that is not resolved. */
   hasWarning(type: string, member: string, project?: string): boolean;

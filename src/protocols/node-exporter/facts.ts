@@ -4,7 +4,13 @@ import type { SmartDrive } from './smart/host-drives.ts';
 /** What node_exporter reports about a host, directly or through IncusOS. */
 export interface NodeFacts extends HwmonFacts {
   /** Sums of all CPUs since the boot. */
-  readonly hostCpu: { readonly cpus: number; readonly busySeconds: number; readonly totalSeconds: number };
+  readonly hostCpu: {
+    readonly cpus: number;
+    readonly busySeconds: number;
+    readonly totalSeconds: number;
+    /** Counts from the first read, and does not jump when a CPU goes offline. `withSteadyCpuTime` adds it. */
+    readonly steadyBusySeconds?: number;
+  };
   readonly hostMemory: {
     readonly totalBytes: number;
     /** All that is not available, as `free` counts it. */

@@ -1,5 +1,6 @@
 import type { WallClock } from '../../engine/clock.ts';
 import { type Memory, rememberNames } from '../../engine/memory.ts';
+import type { SteadyCounter } from '../../engine/steady-counter.ts';
 import { DAY_MS } from '../../engine/units.ts';
 import { decodeHost, listUnreadMounts } from './decode.ts';
 import type { FilesystemFacts, NodeFacts } from './facts.ts';
@@ -49,4 +50,13 @@ export function readHost(page: Buffer | undefined, { clock, memory, reportUnread
     mountpoint === '/' && isReadOnly && availableBytes === 0 && !memory.get(WRITABLE_DISK).has(mountpoint);
   // An image-based system, such as one with composefs, has a root that is always full.
   return { ...facts, hostFilesystems: facts.hostFilesystems.filter((disk) => !isImage(disk)) };
+}
+
+/** @param counter must belong to this host */
+export function withSteadyCpuTime(facts: Partial<NodeFacts>, counter: SteadyCounter): Partial<NodeFacts> {
+  const { hostCpu } = facts;
+  if (!hostCpu) return facts;
+  // The sum of another number of CPUs is another counter.
+  counter.update(new Map([[String(hostCpu.cpus), hostCpu.busySeconds]]));
+  return { ...facts, hostCpu: { ...hostCpu, steadyBusySeconds: counter.total } };
 }

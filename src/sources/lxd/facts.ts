@@ -5,7 +5,7 @@ import type { Change, MemberJournal, RecentEvent } from '../../protocols/lxd/eve
 import type { Maintenance } from '../../protocols/lxd/maintenance.ts';
 import type { NodeFacts } from '../../protocols/node-exporter/facts.ts';
 import type { HostDriveFacts } from './drive-facts.ts';
-import type { InstanceFacts, MemoryFacts } from './instance-facts.ts';
+import type { InstanceFacts, MemoryFacts, UsageFacts } from './instance-facts.ts';
 import type { LimitFacts } from './limit-facts.ts';
 import type { HostNetworkFacts } from './link-facts.ts';
 import type { NetworkFacts, NetworkPeerFacts } from './network-facts.ts';
@@ -25,7 +25,7 @@ export type { Entity } from '../../protocols/lxd/entity.ts';
 export { changesInstance } from '../../protocols/lxd/events/event.ts';
 export { type InstanceStop, stopReasons } from '../../protocols/lxd/events/instance-stops.ts';
 export { driverOf } from '../../protocols/lxd/storage-drivers.ts';
-export type { InstanceFacts, MemoryFacts, NicFacts } from './instance-facts.ts';
+export type { InstanceFacts, MemoryFacts, NicFacts, UsageFacts } from './instance-facts.ts';
 export type { DiskFacts } from './limit-facts.ts';
 export {
   anyUp,
@@ -98,6 +98,10 @@ export interface LxdFacts extends LimitFacts, HostDriveFacts, HostNetworkFacts, 
   readonly memoryUsedBytes: readonly (number | undefined)[];
   /** Memory usage of a member's running instances, excluding the page cache. Only on member targets. */
   readonly memoryWithoutCache: readonly MemoryFacts[];
+  /** The usage of a member's running instances. Only on member targets. */
+  readonly instanceUsage: readonly UsageFacts[];
+  /** The CPU time of all instances that have run on a member since its first read. Absent if none reports it. */
+  readonly instancesCpuSeconds: number;
   /** From the metrics of a member, which are more recent than the states of its instances. */
   readonly processCounts: readonly ProcessCount[];
   /** `PROJECT/NAME` of a member's virtual machines whose metrics describe QEMU, and not the guest. */

@@ -53,6 +53,7 @@ export interface InstanceFacts {
   /** `volatile.uuid`, which OVN uses for its ports. */
   readonly uuid?: string;
   readonly memoryLimitBytes?: number;
+  /** In cores. An allowance can be a fraction. */
   readonly cpuLimit?: number;
   /** Only for a running container with `limits.processes`. */
   readonly processes?: { readonly count: number; readonly limit: number };
@@ -94,8 +95,21 @@ export interface MemoryFacts {
   readonly kernelBytes?: number;
   /** The limit, or the memory of the host. */
   readonly totalBytes: number;
-  /** Reads from its busiest disk, on average over two minutes or more. Absent until they have been measured. */
+  /** Reads from its disks, on average over two minutes or more. Absent until they have been measured. */
   readonly readBytesPerSecond?: number | undefined;
+}
+
+/** The counters start at 0 when the instance appears on its member, and never jump. Unknown values are undefined. */
+export interface UsageFacts {
+  readonly project: string;
+  readonly name: string;
+  /** `MemoryFacts.bytes`, or for a container that lacks it, all memory that is not available. */
+  readonly memoryBytes?: number | undefined;
+  readonly cpuSeconds?: number | undefined;
+  readonly receivedBytes?: number | undefined;
+  readonly sentBytes?: number | undefined;
+  readonly readBytes?: number | undefined;
+  readonly writtenBytes?: number | undefined;
 }
 
 export interface NicFacts {

@@ -2,10 +2,11 @@ import * as z from 'zod';
 import { checkAccess, identityKeys, loadHttpOptions, passwordKeys, serverTrustKeys } from '../../config/http-access.ts';
 import { webUrl } from '../../config/web-url.ts';
 import { type Collector, defineSource } from '../../engine/source.ts';
+import { SteadyCounter } from '../../engine/steady-counter.ts';
 import { HttpClient } from '../../protocols/http/client.ts';
 import { notMetricsError, requireOk } from '../../protocols/http/require-ok.ts';
 import type { WebUrl } from '../../protocols/http/web-url.ts';
-import { findHostPage, hostEntryKeys, readHost } from '../../protocols/node-exporter/host-reader.ts';
+import { findHostPage, hostEntryKeys, readHost, withSteadyCpuTime } from '../../protocols/node-exporter/host-reader.ts';
 import { readSmartDrives } from '../../protocols/node-exporter/smart/host-drives.ts';
 import { type NodeFacts, nodeFacts } from './facts.ts';
 
@@ -32,6 +33,7 @@ const nodeConfig = z
 interface NodeClient {
   readonly url: WebUrl;
   readonly http: HttpClient;
+  readonly cpuTime: SteadyCounter;
 }
 
 const MAX_BODY_BYTES = 32 * 2 ** 20;
@@ -41,12 +43,12 @@ const hosts: Collector<NodeClient, NodeFacts> = {
   help: 'Values of each server for the web UI and findings. They are not exported again.',
   metrics: [],
   entryKeys: hostEntryKeys,
-  async collect({ client: { http, url }, clock, memory, reportUnread, signal }) {
+  async collect({ client: { cpuTime, http, url }, clock, memory, reportUnread, signal }) {
     const response = await http.request({ url, path: url.path === '/' ? '/metrics' : url.path, signal });
     requireOk(response);
     const page = findHostPage(response.body);
     if (!page) throw notMetricsError(response.body, 'node_exporter');
-    const facts = readHost(page, { clock, memory, reportUnread });
+    const facts = withSteadyCpuTime(readHost(page, { clock, memory, reportUnread }), cpuTime);
     return { ...facts, smartDrives: readSmartDrives(response.body, memory, clock.now(), facts.hostBootTime) };
   },
 };
@@ -69,7 +71,7 @@ export const node = defineSource<typeof nodeConfig, NodeClient, NodeFacts>({
         maxBodyBytes: MAX_BODY_BYTES,
         connections: 1,
       });
-      return { name: member, client: { url, http } };
+      return { name: member, client: { url, http, cpuTime: new SteadyCounter() } };
     });
     return {
       targets: () => targets,

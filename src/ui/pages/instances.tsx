@@ -137,7 +137,7 @@ function instanceCharts({ facts, usage }: Page, instance: InstanceFacts) {
         title="CPU"
         lines={[['instanceCpu', id]]}
         limit={cpuLimit}
-        note={cpuLimit ? `of ${plural(cpuLimit, 'core')}` : 'cores'}
+        note={cpuLimit ? `of ${plural(Number(cpuLimit.toPrecision(3)), 'core')}` : 'cores'}
       />
       <Chart
         title="Memory"

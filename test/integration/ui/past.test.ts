@@ -3,7 +3,6 @@ import { disk } from '../../../src/archive/disk.ts';
 import { SummaryReader } from '../../../src/archive/summary.ts';
 import { Serving } from '../../archive/serving.ts';
 import { linksOf, renderAt, rowsOf, textOf } from '../../ui/render.ts';
-import { textsOf } from '../../usage/texts.ts';
 import { instance, lxd } from '../../verdict/small-cluster.ts';
 
 const at = (clock: string) => `2026-12-21T${clock}Z`;
@@ -23,18 +22,13 @@ class Cluster extends Serving {
 
   run(minutes: number, instances = quiet): this {
     const measured = instances.filter(({ load }) => load !== undefined);
-    const memoryWithoutCache = measured.map(({ load, name }) => ({ project: 'p', name, bytes: load, totalBytes: 1e9 }));
     for (let minute = 0; minute < minutes; minute++) {
-      const lines: string[] = [];
-      for (const { load = 0, name } of measured) {
-        this.#written.set(name, (this.#written.get(name) ?? 0) + 60 * load);
-        const labels = `{device="sda",name="${name}",project="p"}`;
-        lines.push(
-          `lxd_disk_written_bytes_total${labels} ${this.#written.get(name)}`,
-          `lxd_disk_read_bytes_total${labels} 0`,
-        );
-      }
-      this.read(lxd({ instances, memoryWithoutCache, ...this.facts }), textsOf(lines));
+      const instanceUsage = measured.map(({ load = 0, name }) => {
+        const writtenBytes = (this.#written.get(name) ?? 0) + 60 * load;
+        this.#written.set(name, writtenBytes);
+        return { project: 'p', name, memoryBytes: load, readBytes: 0, writtenBytes };
+      });
+      this.read(lxd({ instances, instanceUsage, ...this.facts }));
       this.nowMs += 60_000;
     }
     return this;

@@ -4,6 +4,7 @@ import { instanceCases } from '../../checks/commands/instances.ts';
 import { failedBoot } from '../../checks/commands/members.ts';
 import { standaloneLxd } from '../../checks/commands/servers.ts';
 import { expectFailedStart } from '../../sources/lxd/failed-start.ts';
+import { expectKnownLoad } from '../../sources/lxd/known-load.ts';
 import { describeLab } from '../../support/labs/lab.ts';
 import { ask, lxc, lxdSource, shell, startSingle, stopSingle } from '../../support/labs/lxd.ts';
 import type { Page } from '../../support/labs/page.ts';
@@ -174,6 +175,8 @@ describeLab('lxd', () => {
 
   test('ordinary work causes no error, and a failed start is an outage until the next start', () =>
     expectFailedStart(rackwatch, (...args) => lxc('s1', '--project', 'web', ...args), 'app'));
+
+  test('the usage of a container under a known load is what the kernel counts', () => expectKnownLoad(standaloneLxd));
 
   testCommands(standaloneLxd, [...instanceCases, failedBoot]);
 });

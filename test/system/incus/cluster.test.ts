@@ -9,6 +9,7 @@ import { failedBoot, pendingPeer, restoreMember } from '../../checks/commands/me
 import { clusteredIncus, standaloneIncus } from '../../checks/commands/servers.ts';
 import { watch } from '../../sources/lxd/drill.ts';
 import { expectFailedStart } from '../../sources/lxd/failed-start.ts';
+import { expectKnownLoad } from '../../sources/lxd/known-load.ts';
 import { expectReadThroughOnePort } from '../../sources/lxd/one-port.ts';
 import { type IncusLab, incusLab, type Release } from '../../support/labs/incus.ts';
 import { describeLab, until } from '../../support/labs/lab.ts';
@@ -366,6 +367,10 @@ function describeRelease(release: Release, showsMaintenance: boolean): void {
 
   describe('a standalone server', () => {
     beforeAll(async () => void (await lab.startSingle()), DRILL_MS);
+    // Incus 7 needs cgroup v2 for limits, which the lab's host may lack.
+    if (release === '6')
+      test('the usage of a container under a known load is what the kernel counts', () =>
+        expectKnownLoad(standaloneIncus(release)));
     testCommands(standaloneIncus(release), [failedBoot]);
   });
 }

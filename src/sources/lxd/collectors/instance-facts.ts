@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import type { Instance, ServerName } from '../../../protocols/lxd/api.ts';
-import { parseBoolean, parseBytes, parseCpus, parseTimestamp } from '../../../protocols/lxd/limits.ts';
+import { parseAllowance, parseBoolean, parseBytes, parseCpus, parseTimestamp } from '../../../protocols/lxd/limits.ts';
 import { isOnParentBridge, preventsMigration } from '../../../protocols/lxd/migration.ts';
 import { listNics } from '../../../protocols/lxd/nics.ts';
 import { type InstanceFacts, knownFacts, type NicFacts } from '../facts.ts';
@@ -58,7 +58,7 @@ export function readInstanceFacts(
       hasLocalDevice: devices.some((device) => preventsMigration(device, server)) || undefined,
       parentBridges: unlessEmpty(parentBridges),
       memoryLimitBytes: parseBytes(config['limits.memory'] || defaultMemory, memoryOf(member)),
-      cpuLimit: parseCpus(config['limits.cpu'] || defaultCpus),
+      cpuLimit: withAllowance(instance, parseCpus(config['limits.cpu'] || defaultCpus)),
       processes: readProcesses(instance),
       profiles: unlessEmpty(instance.profiles ?? []),
       exceptions: unlessEmpty(readExceptions(config)),
@@ -68,6 +68,12 @@ export function readInstanceFacts(
       autostart: config['boot.autostart'] === 'last-state' ? undefined : parseBoolean(config['boot.autostart']),
     }),
   };
+}
+
+/** The lower of both limits applies. A virtual machine ignores the allowance that a profile gives it. */
+function withAllowance({ expanded_config: config, type }: Instance, cpus: number | undefined): number | undefined {
+  const allowance = type === 'container' ? parseAllowance(config?.['limits.cpu.allowance']) : undefined;
+  return allowance === undefined ? cpus : Math.min(allowance, cpus ?? allowance);
 }
 
 const EXCEPTION_PREFIX = 'user.rackwatch.';

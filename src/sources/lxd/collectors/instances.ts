@@ -27,7 +27,10 @@ const metrics = {
     help: 'State of the instance: 1 for the current state, 0 for the others.',
     labels: [...labels, 'state'],
   }),
-  cpuLimit: gauge('lxd_instance_cpu_limit', { help: 'CPU limit of the instance, as a number of CPUs.', labels }),
+  cpuLimit: gauge('lxd_instance_cpu_limit', {
+    help: 'CPU limit of the instance, as a number of CPUs.',
+    labels,
+  }),
   memoryLimit: gauge('lxd_instance_memory_limit_bytes', { help: 'Memory limit of the instance.', labels }),
   processes: gauge('lxd_instance_processes', { help: 'Processes in the instance.', labels }),
   diskUsage: gauge('lxd_instance_disk_usage_bytes', {

@@ -54,6 +54,17 @@ export function readInstanceMemory(
   });
 }
 
+/** `MemTotal` minus `MemAvailable` by `PROJECT/NAME`, for the instances that do not report their page cache. */
+export function readUnavailableMemory(text: Buffer, metricPrefix: string): ReadonlyMap<string, number> {
+  const available = readSamples(text, `${metricPrefix}memory_MemAvailable_bytes`);
+  const unavailable = new Map<string, number>();
+  for (const [key, { name, project, value: total }] of readSamples(text, `${metricPrefix}memory_MemTotal_bytes`)) {
+    const bytes = total - (available.get(key)?.value ?? Number.NaN);
+    if (bytes >= 0) unavailable.set(`${project}/${name}`, bytes);
+  }
+  return unavailable;
+}
+
 /** `PROJECT/NAME` of the containers without a memory controller. Incus takes their usage as -1, so more than all is free. */
 export function listWithoutMemoryCgroup(text: Buffer, metricPrefix: string): readonly string[] {
   // It then also reports -1 kills.
@@ -69,14 +80,6 @@ export const readProcessCounts = (text: Buffer, metricPrefix: string): ProcessCo
   [...readSamples(text, `${metricPrefix}procs_total`).values()]
     .filter((sample) => sample.value > 0 && !isMachine(sample))
     .map(({ name, project, value: count }) => ({ project, name, count }));
-
-/** Bytes that each instance has read from its busiest disk, by `PROJECT/NAME`. A sum would count stacked devices twice. */
-export function readInstanceReads(text: Buffer, metricPrefix: string): ReadonlyMap<string, number> {
-  const reads = new Map<string, number>();
-  for (const { name, project, value } of readSamples(text, `${metricPrefix}disk_read_bytes_total`).values())
-    reads.set(`${project}/${name}`, Math.max(value, reads.get(`${project}/${name}`) ?? 0));
-  return reads;
-}
 
 /** A CPU time that grows while an instance is active, by `PROJECT/NAME`. */
 export function readInstanceCpuSeconds(text: Buffer, metricPrefix: string): ReadonlyMap<string, number> {

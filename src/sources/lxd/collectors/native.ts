@@ -2,13 +2,19 @@ import { codeOf, SourceError } from '../../../engine/errors.ts';
 import { merge } from '../../../engine/merge.ts';
 import { gauge } from '../../../engine/metric.ts';
 import type { CollectInput } from '../../../engine/source.ts';
+import { SteadyCounter } from '../../../engine/steady-counter.ts';
 import { type RegroupOptions, regroupText } from '../../../engine/text/regroup-text.ts';
 import type { Project } from '../../../protocols/lxd/api.ts';
 import type { LxdMember } from '../../../protocols/lxd/member.ts';
-import { findHostPage, hostEntryKeys, readHost } from '../../../protocols/node-exporter/host-reader.ts';
+import {
+  findHostPage,
+  hostEntryKeys,
+  readHost,
+  withSteadyCpuTime,
+} from '../../../protocols/node-exporter/host-reader.ts';
 import { withTimeout } from '../../../protocols/with-timeout.ts';
 import type { LxdConfig } from '../config.ts';
-import type { MemoryFacts, ProcessCount } from '../facts.ts';
+import { knownFacts, type MemoryFacts, type ProcessCount } from '../facts.ts';
 import type { DiskFacts } from '../limit-facts.ts';
 import { itemTimeoutMs, type MemberCollector } from './collector.ts';
 import {
@@ -17,12 +23,13 @@ import {
   readInstanceCpuSeconds,
   readInstanceFilesystems,
   readInstanceMemory,
-  readInstanceReads,
   readProcessCounts,
   repairDeviceNames,
 } from './native-facts.ts';
 import { allowedLabelsOf, type FamilyScope, type NativeRules, scopeOfFamily } from './native-families.ts';
 import { ReadRates } from './read-rates.ts';
+import { UsageMeter } from './usage-meter.ts';
+import { readUsage, type UsageReadings } from './usage-readings.ts';
 
 const impossibleSamples = gauge('rackwatch_impossible_samples', {
   help: 'Samples of `/1.0/metrics` that were dropped in the last collection because their value was impossible.',
@@ -65,9 +72,8 @@ export const native: MemberCollector = {
       filesystems: relay.filesystems,
       withoutAgent: [...relay.agents.keys()].filter((name) => !relay.agents.get(name)),
       withoutMemoryCgroup: relay.withoutMemoryCgroup,
-      memoryWithoutCache: withReadRates(input, relay),
       processCounts: relay.processCounts,
-      ...readHost(relay.hostPage, input),
+      ...measureUsage(input, relay),
     };
   },
 };
@@ -83,17 +89,25 @@ async function relayAll(input: CollectInput<LxdMember, LxdConfig>, relay: Native
   if (await lacksInstances(client, relay, signal)) await emitMissingInstances(input, relay);
 }
 
-const ratesByMember = new WeakMap<LxdMember, ReadRates>();
+const createMeters = () => ({ usage: new UsageMeter(), reads: new ReadRates(), hostCpu: new SteadyCounter() });
+const metersByMember = new WeakMap<LxdMember, ReturnType<typeof createMeters>>();
 
-function withReadRates({ client, clock }: CollectInput<LxdMember, LxdConfig>, relay: NativeRelay): MemoryFacts[] {
-  const rates = ratesByMember.get(client) ?? new ReadRates();
-  ratesByMember.set(client, rates);
-  rates.update(relay.reads, clock.monotonic());
-  return relay.memory.map((memory) =>
-    merge(memory, {
-      readBytesPerSecond: rates.of(`${memory.project}/${memory.name}`),
-    }),
-  );
+/** The facts that also depend on the earlier reads of the member. */
+function measureUsage(input: CollectInput<LxdMember, LxdConfig>, relay: NativeRelay) {
+  const { client, clock } = input;
+  const meters = metersByMember.get(client) ?? createMeters();
+  metersByMember.set(client, meters);
+  const listed = client.cluster.instances.listed.filter((instance) => client.hosts(instance));
+  const { instanceUsage, instancesCpuSeconds } = meters.usage.update(relay.usage, listed);
+  meters.reads.update(instanceUsage, clock.monotonic());
+  return {
+    instanceUsage,
+    ...knownFacts({ instancesCpuSeconds }),
+    memoryWithoutCache: relay.memory.map((memory) =>
+      merge(memory, { readBytesPerSecond: meters.reads.of(`${memory.project}/${memory.name}`) }),
+    ),
+    ...withSteadyCpuTime(readHost(relay.hostPage, input), meters.hostCpu),
+  };
 }
 
 /** A metrics-only identity cannot list instances. In that case, only an empty response counts as lacking them. */
@@ -129,7 +143,7 @@ class NativeRelay {
   readonly withoutMemoryCgroup: string[] = [];
   readonly processCounts: ProcessCount[] = [];
   readonly agents = new Map<string, boolean>();
-  readonly reads = new Map<string, number>();
+  readonly usage = new Map<string, UsageReadings>();
   readonly cpuSeconds = new Map<string, number>();
   readonly filesystems: DiskFacts[] = [];
   hostPage: Buffer | undefined;
@@ -178,8 +192,9 @@ class NativeRelay {
     const agents = readAgents(text, prefix);
     for (const [name, hasAgent] of agents) this.agents.set(name, hasAgent);
     this.withoutMemoryCgroup.push(...listWithoutMemoryCgroup(text, prefix));
-    this.memory.push(...readInstanceMemory(text, prefix, agents));
-    for (const [name, bytes] of readInstanceReads(text, prefix)) this.reads.set(name, bytes);
+    const memory = readInstanceMemory(text, prefix, agents);
+    this.memory.push(...memory);
+    for (const [name, readings] of readUsage(text, prefix, agents, memory)) this.usage.set(name, readings);
     for (const [name, seconds] of readInstanceCpuSeconds(text, prefix)) this.cpuSeconds.set(name, seconds);
     this.processCounts.push(...readProcessCounts(text, prefix));
     this.filesystems.push(...readInstanceFilesystems(text, prefix));

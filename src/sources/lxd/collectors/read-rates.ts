@@ -1,3 +1,5 @@
+import type { UsageFacts } from '../instance-facts.ts';
+
 /** Longer than a burst of reads, and than the time for which the server caches its metrics. */
 const WINDOW_MS = 120_000;
 
@@ -11,9 +13,14 @@ interface Measurement {
 export class ReadRates {
   #last: ReadonlyMap<string, Measurement> = new Map();
 
-  /** Forgets the instances that are not in `counters`. */
-  update(counters: ReadonlyMap<string, number>, atMs: number): void {
-    this.#last = new Map([...counters].map(([name, bytes]) => [name, measure(this.#last.get(name), bytes, atMs)]));
+  /** Forgets the instances that are not in `usages`. */
+  update(usages: readonly UsageFacts[], atMs: number): void {
+    const measurements = new Map<string, Measurement>();
+    for (const { name, project, readBytes } of usages) {
+      const id = `${project}/${name}`;
+      if (readBytes !== undefined) measurements.set(id, measure(this.#last.get(id), readBytes, atMs));
+    }
+    this.#last = measurements;
   }
 
   /** In bytes per second, for the last complete window. */
@@ -23,8 +30,7 @@ export class ReadRates {
 }
 
 function measure(last: Measurement | undefined, bytes: number, atMs: number): Measurement {
-  // The counter starts again when the instance restarts.
-  if (!last || bytes < last.bytes) return { atMs, bytes };
+  if (!last) return { atMs, bytes };
   if (atMs - last.atMs < WINDOW_MS) return last;
   return { atMs, bytes, rate: (1000 * (bytes - last.bytes)) / (atMs - last.atMs) };
 }

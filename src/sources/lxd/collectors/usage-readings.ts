@@ -1,0 +1,76 @@
+import { readFamily } from '../../../engine/text/read-family.ts';
+import type { MemoryFacts } from '../instance-facts.ts';
+import { IDLE_CPU_MODES } from '../native-values.ts';
+import { readUnavailableMemory } from './native-facts.ts';
+
+/** What `/1.0/metrics` says about the usage of one instance. The counters are by CPU and mode, or by device. */
+export interface UsageReadings {
+  readonly project: string;
+  readonly name: string;
+  /** True for a virtual machine whose agent has not answered. */
+  readonly isFromQemu: boolean;
+  memoryBytes: number | undefined;
+  readonly cpu: Map<string, number>;
+  readonly received: Map<string, number>;
+  readonly sent: Map<string, number>;
+  readonly read: Map<string, number>;
+  readonly written: Map<string, number>;
+}
+
+const idleModes: ReadonlySet<string | undefined> = new Set(IDLE_CPU_MODES.split('|'));
+
+const deviceFamilies = [
+  ['received', 'network_receive_bytes_total'],
+  ['sent', 'network_transmit_bytes_total'],
+  ['read', 'disk_read_bytes_total'],
+  ['written', 'disk_written_bytes_total'],
+] as const;
+
+/**
+ * The readings of each instance, by `PROJECT/NAME`.
+ * @param agents the result of `readAgents`
+ * @param memory the result of `readInstanceMemory`
+ */
+export function readUsage(
+  text: Buffer,
+  metricPrefix: string,
+  agents: ReadonlyMap<string, boolean>,
+  memory: readonly MemoryFacts[],
+): ReadonlyMap<string, UsageReadings> {
+  const usage = new Map<string, UsageReadings>();
+  const readingsOf = (project: string | undefined, name: string | undefined): UsageReadings | undefined => {
+    if (project === undefined || name === undefined) return undefined;
+    const id = `${project}/${name}`;
+    if (!usage.has(id)) usage.set(id, emptyReadings(project, name, agents.get(id) === false));
+    return usage.get(id);
+  };
+  for (const { labels, value } of readFamily(text, `${metricPrefix}cpu_seconds_total`)) {
+    const readings = readingsOf(labels.get('project'), labels.get('name'));
+    if (!idleModes.has(labels.get('mode'))) readings?.cpu.set(`${labels.get('cpu')} ${labels.get('mode')}`, value);
+  }
+  for (const [quantity, family] of deviceFamilies)
+    for (const { labels, value } of readFamily(text, metricPrefix + family))
+      readingsOf(labels.get('project'), labels.get('name'))?.[quantity].set(labels.get('device') ?? '', value);
+
+  for (const { bytes, name, project } of memory) (readingsOf(project, name) as UsageReadings).memoryBytes = bytes;
+  const withoutMemory = [...usage].filter(
+    ([, { isFromQemu, memoryBytes }]) => !isFromQemu && memoryBytes === undefined,
+  );
+  if (withoutMemory.length > 0) {
+    const unavailable = readUnavailableMemory(text, metricPrefix);
+    for (const [id, readings] of withoutMemory) readings.memoryBytes = unavailable.get(id);
+  }
+  return usage;
+}
+
+const emptyReadings = (project: string, name: string, isFromQemu: boolean): UsageReadings => ({
+  project,
+  name,
+  isFromQemu,
+  memoryBytes: undefined,
+  cpu: new Map(),
+  received: new Map(),
+  sent: new Map(),
+  read: new Map(),
+  written: new Map(),
+});
