@@ -1270,9 +1270,9 @@ groups:
       - record: role:link_transmit_bytes:rate5m
         expr: sum by (cluster, role) (max without (instance, replica, job) (rate(lxd_link_transmit_bytes_total[5m]) or rate(incus_link_transmit_bytes_total[5m])))
       - record: project:network_receive_bytes:rate5m
-        expr: sum by (cluster, project) (max without (instance, replica, job) (rate(lxd_network_receive_bytes_total{device!="lo"}[5m]) or rate(incus_network_receive_bytes_total{device!="lo"}[5m])))
+        expr: sum by (cluster, project) (max without (instance, replica, job) (rate(rackwatch_instance_network_receive_bytes_total[5m])))
       - record: project:network_transmit_bytes:rate5m
-        expr: sum by (cluster, project) (max without (instance, replica, job) (rate(lxd_network_transmit_bytes_total{device!="lo"}[5m]) or rate(incus_network_transmit_bytes_total{device!="lo"}[5m])))
+        expr: sum by (cluster, project) (max without (instance, replica, job) (rate(rackwatch_instance_network_transmit_bytes_total[5m])))
   - name: cpu
     rules:
       # From node_exporter or IncusOS. A ratio of two rates is also correct while the series are younger than
@@ -1284,7 +1284,9 @@ groups:
           and on (cluster, member) node_cpu_seconds_total{cpu="0", mode="idle"}
       # In cores. Absent for virtual machines without an agent.
       - record: member_project_name:cpu_seconds:rate5m
-        expr: sum by (cluster, member, project, name) (max without (instance, replica, job) (rate(lxd_cpu_seconds_total{mode!~"idle|iowait|steal"}[5m]) unless ignoring (cpu, mode) min_over_time(lxd_procs_total{type="virtual-machine"}[5m]) == 0 or rate(incus_cpu_seconds_total{mode!~"idle|iowait|steal"}[5m]) unless ignoring (cpu, mode) min_over_time(incus_procs_total{type="virtual-machine"}[5m]) == 0))
+        expr: >-
+          max by (cluster, member, project, name) (rate(rackwatch_instance_cpu_seconds_total[5m]))
+          unless on (cluster, member, project, name) {__name__=~"(lxd|incus)_procs_total", type="virtual-machine"} == 0
       # Lacks virtual machines without an agent. A member without running instances has the value 0.
       - record: member:instances_cpu_used:ratio5m
         expr: >-
@@ -1304,6 +1306,6 @@ groups:
       # Lacks virtual machines without an agent. A member without running instances has the value 0.
       - record: member:instances_memory_used:bytes
         expr: >-
-          (sum by (cluster, member) (max without (instance, replica, job) ({__name__=~"(lxd|incus)_memory_Active_anon_bytes", type="container"} + {__name__=~"(lxd|incus)_memory_Inactive_anon_bytes", type="container"} + {__name__=~"(lxd|incus)_memory_Unevictable_bytes", type="container"} > 0 or {__name__=~"(lxd|incus)_memory_MemTotal_bytes"} - {__name__=~"(lxd|incus)_memory_MemAvailable_bytes"} >= 0 unless {__name__=~"(lxd|incus)_procs_total", type="virtual-machine"} == 0))
+          (sum by (cluster, member) (max without (instance, replica, job) (rackwatch_instance_memory_used_bytes))
           or 0 * max by (cluster, member) (rackwatch_member_reachable) unless on (cluster, member) {__name__=~"(lxd|incus)_procs_total", type="virtual-machine"} == 0)
           and on (cluster, member) rackwatch_member_reachable == 1

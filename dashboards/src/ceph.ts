@@ -5,14 +5,11 @@ import { faultRow, worstFault } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
 import { bars, graph } from './kit/panels.ts';
 import { computed } from './kit/recordings.ts';
-import { job, jobsOf, memberColumn, variable } from './kit/shared.ts';
+import { job, memberColumn, variable } from './kit/shared.ts';
 import { table } from './kit/table.ts';
 import * as shared from './overview/ceph.ts';
 import { osdsDown, slowOperations } from './storage/health.ts';
 import { ofClass, ofPool, storageFaults, usedSteps } from './storage/selectors.ts';
-
-/** The `*_metadata` families report the version of each daemon, even without access to the monitors. */
-const daemonMetadata = `{__name__=~"(ceph_mon|ceph_mgr|ceph_osd|ceph_mds)_metadata", ${job}}`;
 
 const osds = table({
   title: 'OSDs',
@@ -49,17 +46,12 @@ const fileSystems = table({
   ],
 });
 
-/** For a job that drops the series of the managers. */
-const versionsOfMonitors = `sum by (ceph_version) (max by (kind, ceph_version) (label_replace(rackwatch_ceph_daemons{${job}}, "ceph_version", "$1", "version", "(.*)")))`;
-
 const versions = table({
   title: 'Versions',
   description: 'Number of daemons by version. Several versions mean that an upgrade is in progress or incomplete.',
-  queries: [
-    `count by (ceph_version) (max by (ceph_daemon, ceph_version) (${daemonMetadata})) or on () ${versionsOfMonitors}`,
-  ],
+  queries: [`sum by (version) (max by (kind, version) (rackwatch_ceph_daemons{${job}}))`],
   columns: [
-    { field: 'ceph_version', title: 'Version', width: 740 },
+    { field: 'version', title: 'Version', width: 740 },
     { field: 'Value', title: 'Daemons' },
   ],
   sortBy: { title: 'Daemons', descending: true },
@@ -127,7 +119,6 @@ export const ceph = defineDashboard({
   name: 'ceph',
   description: 'Performance of Ceph: client operations, daemons, and causes of high latency.',
   variables: [
-    jobsOf('rackwatch_ceph_osd_up'),
     variable('device_class', 'Class', 'rackwatch_ceph_osd_up'),
     variable('pool', 'Pool', 'rackwatch_ceph_pool_operations_total'),
   ],

@@ -7,7 +7,7 @@ import { cephHealth, clusterState, instancesDown, stateByPart, transitPeers } fr
 import { defineDashboard } from './kit/dashboard.ts';
 import { alertTable, type FaultScope, faultRow, worstFault } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
-import { job, jobsOf, membersOf } from './kit/shared.ts';
+import { job, membersOf } from './kit/shared.ts';
 import * as ceph from './overview/ceph.ts';
 import { cpu, memory, selectedMembers } from './overview/servers.ts';
 
@@ -16,7 +16,7 @@ const faults: FaultScope = { subjects: 'the cluster', members: 'selected' };
 export const cluster = defineDashboard({
   name: 'cluster',
   description: 'Health of the cluster and impact of the next failure. The most severe problems come first.',
-  variables: [jobsOf('rackwatch_member_maintenance'), membersOf('rackwatch_member_maintenance')],
+  variables: [membersOf('rackwatch_member_maintenance')],
   rows: [
     top(
       line(

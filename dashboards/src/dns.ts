@@ -5,7 +5,7 @@ import * as unbound from './dns/unbound.ts';
 import { defineDashboard } from './kit/dashboard.ts';
 import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
 import { line, row, top } from './kit/layout.ts';
-import { job, jobsOf, variable } from './kit/shared.ts';
+import { job, variable } from './kit/shared.ts';
 
 const faults: FaultScope = {
   subjects: 'services',
@@ -16,7 +16,7 @@ const faults: FaultScope = {
 export const dns = defineDashboard({
   name: 'dns',
   description: 'Responses of each DNS server, age of its zones, and the servers behind the anycast address.',
-  variables: [jobsOf('dns_up'), variable('name', 'Instance', 'dns_up', { matchers: `${job}, role!="anycast"` })],
+  variables: [variable('name', 'Instance', 'dns_up', { matchers: `${job}, role!="anycast"` })],
   rows: [
     top(
       line(3, [worstFault(faults), 8], health.anycast, health.serversDown, health.wrongResponses, health.outdatedZones),

@@ -141,7 +141,7 @@ export const fleet = defineDashboard({
   name: 'fleet',
   description: 'State of each cluster and its parts, firing alerts and unreachable targets.',
   allClusters: true,
-  variables: [{ name: 'job', label: 'Job', values: 'label_values(rackwatch_verdict, job)', multi: true }],
+  variables: [],
   rows: [
     top(line(3, clusters, broken, unknown), line(7, states), line(7, stateOverTime, memory, cephCapacity)),
     row('Alerts and maintenance', line(7, alerts, membersInMaintenance, unreachableTargets)),

@@ -4,7 +4,7 @@ import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
 import { line, row, top } from './kit/layout.ts';
 import { graph, stat, timeline } from './kit/panels.ts';
 import { orZero } from './kit/query.ts';
-import { job, jobsOf, variable } from './kit/shared.ts';
+import { job, variable } from './kit/shared.ts';
 import { table } from './kit/table.ts';
 
 const selected = `${job}, proxy=~"$proxy"`;
@@ -153,7 +153,7 @@ const faults: FaultScope = {
 export const haproxy = defineDashboard({
   name: 'haproxy',
   description: 'Frontends and backends of all load balancers: errors, queues and available servers.',
-  variables: [jobsOf('haproxy_up'), variable('proxy', 'Proxy', 'haproxy_backend_status')],
+  variables: [variable('proxy', 'Proxy', 'haproxy_backend_status')],
   rows: [
     top(
       line(3, [worstFault(faults), 8], backendsWithoutServer, serversDown, loadBalancersDown, queuedRequests),

@@ -7,7 +7,7 @@ import * as tables from './hardware/tables.ts';
 import { defineDashboard } from './kit/dashboard.ts';
 import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
-import { jobsOf, membersOf, ofMembers } from './kit/shared.ts';
+import { membersOf, ofMembers } from './kit/shared.ts';
 
 const faults: FaultScope = {
   subjects: 'the hardware',
@@ -22,7 +22,7 @@ export const hardware = defineDashboard({
   name: 'hardware',
   description:
     'Power supplies, temperatures, fans, voltages and event logs of all servers, from their BMCs. Without a BMC, it only has temperatures and fans.',
-  variables: [jobsOf(withHardware), membersOf(withHardware)],
+  variables: [membersOf(withHardware)],
   inputs: [{ name: 'price', label: 'Price per kWh', value: '0.30' }],
   rows: [
     top(

@@ -3,13 +3,12 @@ import * as state from './instance/state.ts';
 import * as usage from './instance/usage.ts';
 import { defineDashboard } from './kit/dashboard.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
-import { job, jobsOf, variable } from './kit/shared.ts';
+import { job, variable } from './kit/shared.ts';
 
 export const instance = defineDashboard({
   name: 'instance',
   description: 'State, placement, limits, RBD image and OVN ports of an instance.',
   variables: [
-    jobsOf('(lxd|incus)_instance_info'),
     variable('project', 'Project', '(lxd|incus)_instance_info', { multi: false }),
     variable('name', 'Instance', '(lxd|incus)_instance_info', { matchers: `${job}, project="$project"`, multi: false }),
   ],

@@ -4,7 +4,7 @@ import * as usage from './instances/usage.ts';
 import { defineDashboard } from './kit/dashboard.ts';
 import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
-import { job, jobsOf, variable } from './kit/shared.ts';
+import { job, variable } from './kit/shared.ts';
 import { busiestInstances } from './overview/servers.ts';
 
 const faults: FaultScope = { subjects: 'instances', part: 'instances', members: 'selected' };
@@ -13,7 +13,6 @@ export const instances = defineDashboard({
   name: 'instances',
   description: 'Stopped instances, instances at their limits, and load. Names link to the dashboard of the instance.',
   variables: [
-    jobsOf('(lxd|incus)_instance_info'),
     variable('project', 'Project', '(lxd|incus)_instance_info'),
     variable('member', 'Member', '(lxd|incus)_instance_info', { matchers: `${job}, project=~"$project"` }),
   ],

@@ -5,7 +5,7 @@ import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
 import { graph, stat, timeline } from './kit/panels.ts';
 import { orNone, orZero } from './kit/query.ts';
-import { isAnswering, job, jobsOf, membersOf, ofMembers } from './kit/shared.ts';
+import { isAnswering, job, membersOf, ofMembers } from './kit/shared.ts';
 import { table } from './kit/table.ts';
 import * as outstanding from './maintenance/outstanding.ts';
 
@@ -149,7 +149,7 @@ const faults: FaultScope = { subjects: 'the cluster', members: 'selected' };
 export const maintenance = defineDashboard({
   name: 'maintenance',
   description: 'Rolling reboots and planned work: phases of each member, moved instances, and time without redundancy.',
-  variables: [jobsOf('rackwatch_member_maintenance'), membersOf('rackwatch_member_maintenance')],
+  variables: [membersOf('rackwatch_member_maintenance')],
   from: 'now-3h',
   rows: [
     top(

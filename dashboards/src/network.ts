@@ -1,7 +1,7 @@
 import { defineDashboard } from './kit/dashboard.ts';
 import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
-import { jobsOf, membersOf, variable } from './kit/shared.ts';
+import { membersOf, variable } from './kit/shared.ts';
 import * as databases from './network/databases.ts';
 import * as health from './network/health.ts';
 import * as links from './network/links.ts';
@@ -15,7 +15,6 @@ export const network = defineDashboard({
   name: 'network',
   description: 'WAN, uplink and mesh links of the members; databases, controllers, gateways and ports of OVN.',
   variables: [
-    jobsOf('(lxd|incus)_link_mtu_bytes'),
     membersOf('(lxd|incus)_link_mtu_bytes'),
     variable('network', 'Network', '(ovn_network_info|lxd_network_up|incus_network_up)'),
   ],

@@ -4,7 +4,7 @@ import { alertTable, type FaultScope, faultRow, worstFault } from './kit/finding
 import { line, row, top } from './kit/layout.ts';
 import { linkTo } from './kit/links.ts';
 import { stat } from './kit/panels.ts';
-import { job, jobsOf } from './kit/shared.ts';
+import { job } from './kit/shared.ts';
 import { parts, verdictOf, verdictTexts } from './kit/verdict.ts';
 import * as ceph from './overview/ceph.ts';
 import * as hardware from './overview/hardware.ts';
@@ -30,7 +30,7 @@ const partStates = stat({
 export const overview = defineDashboard({
   name: 'overview',
   description: 'State of the cluster, load of its servers, Ceph, traffic, hardware and services.',
-  variables: [jobsOf('rackwatch_verdict')],
+  variables: [],
   rows: [
     top(line(3, [clusterState, 3], [worstFault(faults), 8], partStates)),
     row('Servers', line(6, cpu('CPU', allMembers), memory('RAM', allMembers), load, busiestInstances())),

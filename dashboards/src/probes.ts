@@ -3,7 +3,7 @@ import { defineDashboard } from './kit/dashboard.ts';
 import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
 import { line, row, top } from './kit/layout.ts';
 import { graph, stat, timeline } from './kit/panels.ts';
-import { job, jobsOf, variable } from './kit/shared.ts';
+import { job, variable } from './kit/shared.ts';
 import { table } from './kit/table.ts';
 
 const selected = `${job}, probe=~"$probe"`;
@@ -75,7 +75,7 @@ const faults: FaultScope = {
 export const probes = defineDashboard({
   name: 'probes',
   description: 'The services as a client sees them: results, latency and certificates.',
-  variables: [jobsOf('rackwatch_probe_info'), variable('probe', 'Probe', 'rackwatch_probe_info')],
+  variables: [variable('probe', 'Probe', 'rackwatch_probe_info')],
   rows: [
     top(line(3, [worstFault(faults), 12], passing, failing), line(7, results), line(7, latency, phases, losses)),
     row('TLS', line(7, certificates)),

@@ -2,7 +2,7 @@ import { transitPeers } from './kit/common-panels.ts';
 import { defineDashboard } from './kit/dashboard.ts';
 import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
-import { jobsOf, variable } from './kit/shared.ts';
+import { variable } from './kit/shared.ts';
 import * as failover from './routing/bfd-vrrp.ts';
 import * as health from './routing/health.ts';
 import * as routes from './routing/routes.ts';
@@ -13,7 +13,7 @@ const faults: FaultScope = { subjects: 'routers and their sessions', part: 'rout
 export const routing = defineDashboard({
   name: 'routing',
   description: 'BGP, BFD and VRRP of all routers, and missing or unexpected routes.',
-  variables: [jobsOf('frr_status_up'), variable('router', 'Router', 'frr_status_up')],
+  variables: [variable('router', 'Router', 'frr_status_up')],
   rows: [
     top(
       line(3, [worstFault(faults), 8], health.routersUnreachable, transitPeers, health.bgpSessionsDown, health.flaps),

@@ -12,10 +12,7 @@ const faults: FaultScope = { subjects: 'the monitoring', part: 'watching' };
 export const self = defineDashboard({
   name: 'self',
   description: 'Health of rackwatch itself: reachable targets, age of the data, resource usage.',
-  variables: [
-    { name: 'job', label: 'Job', values: 'label_values(rackwatch_build_info, job)', multi: true },
-    variable('source', 'Source', 'rackwatch_target_up'),
-  ],
+  variables: [variable('source', 'Source', 'rackwatch_target_up')],
   rows: [
     top(
       line(

@@ -2,7 +2,7 @@ import { drives, supplies, temperatures, unhealthyParts } from './hardware/table
 import { defineDashboard } from './kit/dashboard.ts';
 import { alertTable, type FaultScope, faultRow, worstFault } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
-import { jobsOf, variable } from './kit/shared.ts';
+import { variable } from './kit/shared.ts';
 import * as hardware from './server/hardware.ts';
 import * as host from './server/host.ts';
 import * as workload from './server/load.ts';
@@ -15,10 +15,7 @@ const faults: FaultScope = { subjects: 'this server', members: 'one' };
 export const server = defineDashboard({
   name: 'server',
   description: 'Hardware and host of a member, with its OSDs, instances, links, gateways and BGP sessions.',
-  variables: [
-    jobsOf('rackwatch_member_reachable'),
-    variable('member', 'Member', 'rackwatch_member_reachable', { multi: false }),
-  ],
+  variables: [variable('member', 'Member', 'rackwatch_member_reachable', { multi: false })],
   rows: [
     top(
       line(

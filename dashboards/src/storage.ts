@@ -2,7 +2,7 @@ import { cephHealth } from './kit/common-panels.ts';
 import { defineDashboard } from './kit/dashboard.ts';
 import { faultRow, worstFault } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
-import { jobsOf, variable } from './kit/shared.ts';
+import { variable } from './kit/shared.ts';
 import * as ceph from './overview/ceph.ts';
 import * as capacity from './storage/capacity.ts';
 import { physicalDrives } from './storage/drives.ts';
@@ -15,7 +15,6 @@ export const storage = defineDashboard({
   name: 'storage',
   description: 'Ceph and the storage pools of LXD or Incus: faults, capacity and recovery.',
   variables: [
-    jobsOf('rackwatch_ceph_data_fresh'),
     variable('device_class', 'Class', 'rackwatch_ceph_device_class_used_ratio'),
     variable('pool', 'Pool', '(rackwatch_ceph_pool_used_bytes|lxd_storage_pool_up|incus_storage_pool_up)'),
   ],

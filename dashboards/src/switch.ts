@@ -1,7 +1,7 @@
 import { defineDashboard } from './kit/dashboard.ts';
 import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
-import { jobsOf, variable } from './kit/shared.ts';
+import { variable } from './kit/shared.ts';
 import * as fibres from './switch/fibres.ts';
 import * as health from './switch/health.ts';
 import * as parts from './switch/parts.ts';
@@ -17,7 +17,7 @@ const faults: FaultScope = {
 export const switchDashboard = defineDashboard({
   name: 'switch',
   description: 'Ports, bonds, neighbours and hardware of the switches.',
-  variables: [jobsOf('switch_up'), variable('switch', 'Switch', 'switch_up')],
+  variables: [variable('switch', 'Switch', 'switch_up')],
   rows: [
     top(
       line(

@@ -1,4 +1,4 @@
-import { busyCores, usedMemory, withoutAgent } from '../checks/instances/usage-queries.ts';
+import { withoutAgent } from '../checks/instances/usage-queries.ts';
 import { lxdOrIncus, recorded } from '../checks/recordings.ts';
 import { cluster, promql } from '../checks/template.ts';
 import type { RecordingFile } from './files.ts';
@@ -25,11 +25,11 @@ export const dashboardRecordings: Readonly<Record<string, RecordingFile['groups'
         ),
         recorded(
           'project:network_receive_bytes:rate5m',
-          promql`sum by (${cluster}, project) (max without (instance, replica, job) (rate(lxd_network_receive_bytes_total{device!="lo"}[5m]) or rate(incus_network_receive_bytes_total{device!="lo"}[5m])))`,
+          promql`sum by (${cluster}, project) (max without (instance, replica, job) (rate(rackwatch_instance_network_receive_bytes_total[5m])))`,
         ),
         recorded(
           'project:network_transmit_bytes:rate5m',
-          promql`sum by (${cluster}, project) (max without (instance, replica, job) (rate(lxd_network_transmit_bytes_total{device!="lo"}[5m]) or rate(incus_network_transmit_bytes_total{device!="lo"}[5m])))`,
+          promql`sum by (${cluster}, project) (max without (instance, replica, job) (rate(rackwatch_instance_network_transmit_bytes_total[5m])))`,
         ),
       ],
     },
@@ -50,7 +50,10 @@ export const dashboardRecordings: Readonly<Record<string, RecordingFile['groups'
         ),
         recorded(
           'member_project_name:cpu_seconds:rate5m',
-          promql`sum by (${cluster}, member, project, name) (max without (instance, replica, job) ${busyCores('5m')})`,
+          promql`
+            max by (${cluster}, member, project, name) (rate(rackwatch_instance_cpu_seconds_total[5m]))
+            unless on (${cluster}, member, project, name) ${withoutAgent()}
+          `,
           ['In cores. Absent for virtual machines without an agent.'],
         ),
         recorded(
@@ -83,7 +86,7 @@ export const dashboardRecordings: Readonly<Record<string, RecordingFile['groups'
         recorded(
           'member:instances_memory_used:bytes',
           promql`
-            (sum by (${cluster}, member) (max without (instance, replica, job) (${usedMemory()}))
+            (sum by (${cluster}, member) (max without (instance, replica, job) (rackwatch_instance_memory_used_bytes))
             or ${idleMembers})
             and on (${cluster}, member) rackwatch_member_reachable == 1
           `,

@@ -133,7 +133,7 @@ describe.each(built)('%s', (_, dashboard) => {
 
   test('takes the values of variables from series that its panels show', () => {
     for (const { definition = '' } of list.filter(
-      ({ name, type }) => type === 'query' && !['cluster', 'recorded'].includes(name),
+      ({ name, type }) => type === 'query' && !['cluster', 'job', 'recorded'].includes(name),
     )) {
       const { label, series } = readLabelValues(definition);
       const { labels, problems } = labelsOf(substitute(series, anyValues(dashboard)), catalogue);

@@ -41,7 +41,7 @@ const DEFAULT_DATASOURCE = { text: 'default', value: 'default' };
 
 export function defineDashboard(options: DashboardOptions): Dashboard {
   const { allClusters = false, description, from = 'now-6h', inputs = [], name, rows, variables } = options;
-  const variableNames = ['datasource', 'cluster', ...[...variables, ...inputs].map((variable) => variable.name)];
+  const variableNames = ['datasource', 'cluster', 'job', ...[...variables, ...inputs].map((variable) => variable.name)];
   const panels = panelsOf({ name, rows, variables: variableNames });
   const hasRunbooks = JSON.stringify(panels).includes('${runbooks}');
   const readsRecordings = JSON.stringify(panels).includes('$recorded');
@@ -57,6 +57,7 @@ export function defineDashboard(options: DashboardOptions): Dashboard {
     .variables([
       new DatasourceVariableBuilder('datasource').label('Data source').type('prometheus').current(DEFAULT_DATASOURCE),
       allClusters ? allowAll(clusterVariable()) : clusterVariable(),
+      jobVariable(allClusters),
       ...variables.map(createVariable),
       ...inputs.map(({ label, name: inputName, value }) =>
         new TextBoxVariableBuilder(inputName).label(label).defaultValue(value).current({ text: value, value }),
@@ -86,6 +87,16 @@ const clusterVariable = () =>
     multi: false,
   });
 
+/**
+ * "All" stands for the jobs that scrape rackwatch, because the jobs for LXD and for other exporters have series with the
+ * same names. The list of all clusters reads none of those, and must keep a cluster that was dark for the whole range.
+ */
+function jobVariable(allClusters: boolean): QueryVariableBuilder {
+  const values = `label_values({__name__=~"rackwatch_(build_info|target_up)", ${ofCluster}}, job)`;
+  const variable = createVariable({ name: 'job', label: 'Job', values, multi: false });
+  return allClusters ? allowAll(variable) : allowSeveral(variable);
+}
+
 /** See `recordedOrComputed`. It depends on the time range, so links must not carry it. */
 function recordedVariable(): Builder<VariableModel> {
   const variable = createVariable({
@@ -109,9 +120,12 @@ function createVariable({ label, multi, name, regex, values }: Variable): QueryV
   return multi ? allowAll(variable) : variable;
 }
 
-/** Allows several values. The default is "All", which includes series without the label. */
-const allowAll = (variable: QueryVariableBuilder): QueryVariableBuilder =>
-  variable.multi(true).includeAll(true).allValue('.*').current({ text: 'All', value: '$__all', selected: true });
+/** The default is "All", which selects the listed values. */
+const allowSeveral = (variable: QueryVariableBuilder): QueryVariableBuilder =>
+  variable.multi(true).includeAll(true).current({ text: 'All', value: '$__all', selected: true });
+
+/** Like `allowSeveral`, but "All" includes unlisted values, and series without the label. */
+const allowAll = (variable: QueryVariableBuilder): QueryVariableBuilder => allowSeveral(variable).allValue('.*');
 
 const annotation = (name: string, color: string, expr: string, text: string) =>
   new AnnotationQueryBuilder()

@@ -46,14 +46,6 @@ export interface Variable {
   readonly multi: boolean;
 }
 
-/** The variable `job`, with values from a metric that the dashboard shows. */
-export const jobsOf = (metric: string): Variable => ({
-  name: 'job',
-  label: 'Job',
-  values: `label_values(${select(metric, ofCluster)}, job)`,
-  multi: true,
-});
-
 /** A variable with the values of a label. */
 export const variable = (
   name: string,

@@ -1,6 +1,6 @@
 import { IDLE_CPU_MODES, PROCESS_MEMORY_FIELDS } from '../../sources/lxd/facts.ts';
 
-// The values of `usage/read-lxd.ts` in PromQL, for the rules and the dashboards. Without an agent, the series of a virtual
+// The values of `insights/usage.ts` in PromQL, for the dashboards. Without an agent, the series of a virtual
 // machine describe QEMU, and it has 0 processes.
 
 const MACHINE = 'type="virtual-machine"';

@@ -87,14 +87,15 @@ export function describeAdditions(file: string, config: Config, outcomes: Outcom
     `The rules only read series with the label cluster=${JSON.stringify(site.cluster)}. For the alerts of hosts.yml, give it to the node_exporter of your servers.`,
     ...(config.sources['ceph']
       ? [
-          "The job drops the series ceph_*, whose copies would break your own rules about Ceph. Keep them if no other job scrapes Ceph's managers.",
+          "The job drops Ceph's native series ceph_*, because a second copy breaks Ceph's own dashboards and rules. rackwatch's don't need them.",
+          "If no other job scrapes Ceph's managers and you want these series, remove the rule with `action: drop`.",
         ]
       : []),
     `  ${sudo}cp -rT ${inFolder('alerts/rules')} ${RULES_FOLDER}`,
     ...(unused.length > 0 ? [`  (cd ${RULES_FOLDER} && ${sudo}rm -f ${unused.join(' ')})`] : []),
     ...(password ? [`  ${sudo}install -m 640 -g prometheus ${inFolder(password)} ${PASSWORD_FILE}`] : []),
     '',
-    ...yamlBlock(prometheusAdditions(RULES_FOLDER, config, site, password && PASSWORD_FILE)),
+    ...yamlBlock(prometheusAdditions(RULES_FOLDER, site, password && PASSWORD_FILE)),
     '',
     `Alertmanager: copy templates and secrets, add the entries of ${inFolder(`alerts/${ADDITIONS_FILE}`)}, and reload it.`,
     'It needs version 0.28 for ntfy and Discord, and 0.26 for Telegram, Pushover, webhooks and heartbeats.',

@@ -97,32 +97,26 @@ export function renderPrometheus(
   return { path: name, text: toYamlFile(config) };
 }
 
-/** A second copy of the managers' series breaks the joins of the site's own rules. The pattern spares `ceph_certificate_*`. */
-const withoutNativeCeph = (job: Job): Job => ({
-  ...job,
-  metric_relabel_configs: [
-    ...(job.metric_relabel_configs ?? []),
-    { source_labels: ['__name__'], regex: 'ceph_([^c]|c[^e]).*', action: 'drop' },
-  ],
-});
+/**
+ * A second copy of the managers' series breaks the joins of Ceph's own rules. Prometheus has no negative match, so the
+ * pattern spells out that it spares our `ceph_certificate_*`.
+ */
+const dropNativeCeph = { source_labels: ['__name__'], regex: 'ceph_([^c]|c[^e]|ce[^r]).*', action: 'drop' };
+
+/** The job for a Prometheus that may already scrape Ceph. The README has it too. */
+export function guestJob(address: string): Job {
+  const { global, scrape_configs: jobs } = readPrometheusConfig('prometheus.yml', address);
+  const { job_name, metric_relabel_configs = [], ...keys } = jobs.find((job) => job.job_name === 'rackwatch') as Job;
+  const timing = { scrape_interval: global.scrape_interval, scrape_timeout: global.scrape_timeout };
+  return { job_name, ...timing, ...keys, metric_relabel_configs: [...metric_relabel_configs, dropNativeCeph] };
+}
 
 /** The entries for a Prometheus that also serves others, and may already scrape node_exporter. */
-export function prometheusAdditions(
+export const prometheusAdditions = (
   rulesFolder: string,
-  { sources }: Config,
   { address, cluster }: Site,
   passwordFile?: string,
-): object {
-  const { global, scrape_configs: jobs } = readPrometheusConfig('prometheus.yml', address);
-  const { scrape_interval, scrape_timeout } = global;
-  return {
-    rule_files: [`${rulesFolder}/*.yml`],
-    scrape_configs: jobs
-      .filter(({ job_name }) => job_name === 'rackwatch')
-      .map((job) => withLogin(job, passwordFile))
-      .map((job) => (sources['ceph'] ? withoutNativeCeph(job) : job))
-      .map(({ job_name, ...keys }) =>
-        withClusterLabel({ job_name, ...{ scrape_interval, scrape_timeout }, ...keys }, cluster),
-      ),
-  };
-}
+): object => ({
+  rule_files: [`${rulesFolder}/*.yml`],
+  scrape_configs: [withClusterLabel(withLogin(guestJob(address), passwordFile), cluster)],
+});

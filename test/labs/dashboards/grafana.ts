@@ -89,13 +89,13 @@ async function optionsOf(view: View, { definition = '', regex = '' }: BuiltVaria
 export async function resolveVariables(view: View, dashboard: BuiltDashboard, choice: Choice, given: Values = {}) {
   const values: Record<string, string> = { __range: `${view.range}s` };
   for (const variable of dashboard.templating.list) {
-    const { allValue = '', current, multi, name, type } = variable;
+    const { allValue, current, multi, name, type } = variable;
     if (type === 'textbox') values[name] = current?.value ?? '';
     if (type !== 'query') continue;
     const options = (await optionsOf(view, variable, values)).toSorted();
     const option = options.find((value) => value === preferredValues[name]) ?? options[0];
     if (option === undefined) throw new Error(`${dashboard.title}: variable ${name} has no value`);
-    values[name] = given[name] ?? (choice === 'All' && multi ? allValue : option);
+    values[name] = given[name] ?? (choice === 'All' && multi ? (allValue ?? `(${options.join('|')})`) : option);
   }
   return values;
 }

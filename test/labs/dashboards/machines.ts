@@ -4,14 +4,17 @@ import { toTestFile } from './cases.ts';
 /** Virtual machines with an agent, without one, and with one that was silent for a minute. Each has its own member. */
 export function machines(): string {
   const series: Record<string, string> = {};
-  for (const [name, processes, kills] of [
-    ['agent', '5x10', '3x10'],
-    ['none', '0x10', '0x10'],
-    ['back', '5x7 0 5 5', '3x7 0 3 3'],
+  for (const [name, processes, kills, cpuTime, memory] of [
+    ['agent', '5x10', '3x10', '0+15x10', '128x10'],
+    ['none', '0x10', '0x10', '_x11', '_x11'],
+    ['back', '5x7 0 5 5', '3x7 0 3 3', '0x7 stale 0 0', '128x7 stale 128 128'],
   ] as const) {
     const labels = `job="rackwatch",member="${name}",project="p",name="${name}",type="virtual-machine"`;
     for (const mode of ['user', 'steal', 'iowait', 'idle'])
       series[`incus_cpu_seconds_total{${labels},cpu="0",mode="${mode}"}`] = '0+15x10';
+    const ownLabels = `job="rackwatch",member="${name}",project="p",name="${name}"`;
+    series[`rackwatch_instance_cpu_seconds_total{${ownLabels}}`] = cpuTime;
+    series[`rackwatch_instance_memory_used_bytes{${ownLabels}}`] = memory;
     series[`incus_procs_total{${labels}}`] = processes;
     series[`incus_memory_OOM_kills_total{${labels}}`] = kills;
     series[`incus_memory_MemTotal_bytes{${labels}}`] = '512x10';
@@ -24,10 +27,13 @@ export function machines(): string {
   return toTestFile({
     series,
     results: [
-      ['sum by (name) (member_project_name:cpu_seconds:rate5m)', { '{name="agent"}': 0.25 }],
+      ['sum by (name) (member_project_name:cpu_seconds:rate5m)', { '{name="agent"}': 0.25, '{name="back"}': 0 }],
       ['sum by (member) (member:instances_memory_used:bytes)', { '{member="agent"}': 128, '{member="back"}': 128 }],
       [queryOf('instances', 'CPU against the limit'), { '{project="p",name="agent"}': 0.125 }],
-      [queryOf('overview', 'Top instances by CPU'), { '{project="p",name="agent"}': 0.25 }],
+      [
+        queryOf('overview', 'Top instances by CPU'),
+        { '{project="p",name="agent"}': 0.25, '{project="p",name="back"}': 0 },
+      ],
       [queryOf('instances', 'Memory by project'), { '{project="p"}': 256 }],
       [ofMachine('OOM kills and crashes', 'back'), { '{}': 0 }],
       ...['CPU', 'CPU cores', 'Memory', 'Memory usage', 'Processes'].map(

@@ -5,8 +5,7 @@ import { toTestFile } from './cases.ts';
 const member = (name: string, reachable = '1x10') => ({
   [`rackwatch_member_reachable{member="${name}"}`]: reachable,
   [`lxd_cluster_member_cpus{member="${name}"}`]: '4x10',
-  [`lxd_cpu_seconds_total{member="${name}", project="p", name="on-${name}", cpu="0", mode="user"}`]: '600+60x10',
-  [`lxd_cpu_seconds_total{member="${name}", project="p", name="on-${name}", cpu="0", mode="idle"}`]: '600+60x10',
+  [`rackwatch_instance_cpu_seconds_total{member="${name}", project="p", name="on-${name}"}`]: '600+60x10',
 });
 
 /** A host that is busy for three quarters of the time. */
@@ -52,8 +51,7 @@ export const hostCpu = (): string =>
 const memoryOf = (name: string) => ({
   ...member(name),
   [`incus_cluster_member_memory_total_bytes{member="${name}"}`]: '1000x10',
-  [`incus_memory_MemTotal_bytes{member="${name}", project="p", name="on-${name}"}`]: '300x10',
-  [`incus_memory_MemAvailable_bytes{member="${name}", project="p", name="on-${name}"}`]: '200x10',
+  [`rackwatch_instance_memory_used_bytes{member="${name}", project="p", name="on-${name}"}`]: '100x10',
 });
 
 /** Test for promtool: the used memory is that of rackwatch, of the server, of node_exporter, or else the marked sum of the instances. */
@@ -76,12 +74,7 @@ export const hostMemory = (): string =>
       'node_memory_MemTotal_bytes{member="arc", job="node"}': '1000x10',
       'node_memory_MemAvailable_bytes{member="arc", job="node"}': '30x10',
       'node_zfs_arc_size{member="arc", job="node"}': '400x10',
-      // The kernel holds the rest of the used memory of this container.
-      'incus_memory_MemTotal_bytes{member="frozen", project="p", name="c", type="container"}': '300x10',
-      'incus_memory_MemAvailable_bytes{member="frozen", project="p", name="c", type="container"}': '10x10',
-      'incus_memory_Active_anon_bytes{member="frozen", project="p", name="c", type="container"}': '60x10',
-      'incus_memory_Inactive_anon_bytes{member="frozen", project="p", name="c", type="container"}': '30x10',
-      'incus_memory_Unevictable_bytes{member="frozen", project="p", name="c", type="container"}': '10x10',
+      'rackwatch_instance_memory_used_bytes{member="frozen", project="p", name="c"}': '100x10',
       'node_zfs_arc_c_min{member="arc", job="node"}': '30x10',
     },
     results: [

@@ -9,6 +9,7 @@ cd "$(dirname "$0")"
 packages=(
   lxd lxd-client lxcfs squashfs-tools busybox-static nftables dnsmasq-base attr rsync jq curl openssl
   ceph-mon ceph-mgr ceph-osd ceph-mds ceph-common ceph-mgr-modules-core ceph-prometheus-alerts
+  ceph-grafana-dashboards
   ovn-central ovn-host openvswitch-switch
   frr frr-pythontools gobgpd iproute2 ethtool openssh-client prometheus-frr-exporter
   openipmi socat ipmitool freeipmi-tools

@@ -1,4 +1,5 @@
 import { stripBrackets } from '../../../engine/brackets.ts';
+import { groupBy } from '../../../engine/list-at.ts';
 import { indexBy, toBoolean } from './lookup.ts';
 import type { Sample, Samples } from './samples.ts';
 
@@ -26,8 +27,7 @@ export function decodeDaemons(samples: Samples) {
       id,
       host,
       active: toBoolean(managerStates.get(daemon)),
-      /** Such as `17.2.7`. */
-      version: /^ceph version (\S+)/.exec(labels['ceph_version'] ?? '')?.[1],
+      version: versionOf(labels),
     })),
     mdss: metadataOf(samples, 'mds').map(({ id, host, labels }) => {
       const rank = Number.parseInt(labels['rank'] ?? '', 10);
@@ -41,8 +41,20 @@ export function decodeDaemons(samples: Samples) {
       };
     }),
     filesystems: [...filesystems.values()],
+    versions: countVersions(samples),
   };
 }
+
+/** Such as `17.2.7`. */
+const versionOf = (labels: Sample['labels']): string | undefined =>
+  /^ceph version (\S+)/.exec(labels['ceph_version'] ?? '')?.[1];
+
+/** The number of daemons by kind and version. */
+const countVersions = (samples: Samples) =>
+  (['mon', 'mgr', 'osd', 'mds'] as const).flatMap((kind) => {
+    const byVersion = groupBy(metadataOf(samples, kind), ({ labels }) => versionOf(labels) ?? 'unknown');
+    return [...byVersion].map(([version, { length }]) => ({ kind, version, daemons: length }));
+  });
 
 /**
  * Admin sockets of daemons, reported by the ceph-exporter of their host. If a socket does not respond, the daemon is
@@ -66,7 +78,7 @@ const daemonOfSocket = (socket: string): string =>
 export const publicAddressOf = (labels: Sample['labels'] | undefined): string | undefined =>
   stripBrackets(labels?.['public_addr'] ?? '') || undefined;
 
-function metadataOf(samples: Samples, kind: 'mon' | 'mgr' | 'mds') {
+function metadataOf(samples: Samples, kind: 'mon' | 'mgr' | 'osd' | 'mds') {
   return (samples.get(`ceph_${kind}_metadata`) ?? []).flatMap(({ labels }) => {
     const daemon = labels['ceph_daemon'] ?? '';
     if (!daemon.startsWith(`${kind}.`)) return [];

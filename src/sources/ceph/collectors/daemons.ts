@@ -18,14 +18,21 @@ const fsRanks = gauge('rackwatch_ceph_filesystem_ranks', {
   labels: ['filesystem'],
 });
 const mdsStandbys = gauge('rackwatch_ceph_mds_standbys', { help: 'Number of standby MDS daemons.' });
+export const daemonCount = gauge('rackwatch_ceph_daemons', {
+  help: 'Daemons by type and version.',
+  labels: ['kind', 'version'],
+});
 
 export const daemons: CephCollector = {
   name: 'daemons',
   help: 'Active and standby managers and MDS.',
-  metrics: [mgrActive, mgrStandbys, mdsRank, fsRanks, mdsStandbys],
+  metrics: [mgrActive, mgrStandbys, mdsRank, fsRanks, mdsStandbys, daemonCount],
   async collect({ client, config, emit, signal }) {
     const reading = await client.read(signal);
-    const { mgrs, mdss, filesystems } = requireMetrics(reading).cluster.daemons;
+    const { mgrs, mdss, filesystems, versions } = requireMetrics(reading).cluster.daemons;
+    // With a keyring, the collector `truths` has the versions from the monitors.
+    if (config.monitor_keyring === undefined)
+      for (const { daemons: count, kind, version } of versions) emit(daemonCount, { kind, version }, count);
     for (const { id, host, active } of mgrs) {
       emitKnown(emit, mgrActive, { mgr: id, member: memberOf(config, host) }, active);
     }

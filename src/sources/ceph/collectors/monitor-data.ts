@@ -6,6 +6,7 @@ import { type CephSettings, memberOf } from '../config.ts';
 import { readLogFacts } from '../monitor-data/log-facts.ts';
 import type { MonitorData } from '../monitor-data/reader.ts';
 import type { CephCollector } from './collector.ts';
+import { daemonCount } from './daemons.ts';
 
 const differenceCount = gauge('rackwatch_ceph_manager_differences', {
   help: 'Number of values that the active manager reports differently from the monitors.',
@@ -47,14 +48,13 @@ const wear = gauge('rackwatch_ceph_device_wear_ratio', {
   help: 'Wear of the device of a daemon: 0 is new, 1 is worn out.',
   labels: ['daemon', 'member'],
 });
-const versions = gauge('rackwatch_ceph_daemons', { help: 'Daemons by type and version.', labels: ['kind', 'version'] });
 
 export const monitorData: CephCollector = {
   name: 'truths', // The name is a released configuration key and must not change.
   help: 'Quorum, clocks, health checks, placement groups, MDS, crashes, wear and versions, from the monitors with `monitor_keyring`.',
   metrics: [
     ...[differenceCount, leader, quorumAge, clockOffset, checkCount, pgs, pgState],
-    ...[mdsState, maxMds, crashes, wear, versions],
+    ...[mdsState, maxMds, crashes, wear, daemonCount],
   ],
   isNeeded: (config) => config.monitor_keyring !== undefined,
   async collect({ client, config, emit, reportItemError, signal }) {
@@ -109,5 +109,5 @@ function emitDaemons(emit: Emit, { answers }: MonitorData, config: CephSettings)
   for (const { daemons, host, wearRatio } of answers.devices ?? []) {
     for (const daemon of daemons) emitKnown(emit, wear, { daemon, member: memberOf(config, host) }, wearRatio);
   }
-  for (const { kind, version, daemons } of answers.versions ?? []) emit(versions, { kind, version }, daemons);
+  for (const { kind, version, daemons } of answers.versions ?? []) emit(daemonCount, { kind, version }, daemons);
 }
