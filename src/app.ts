@@ -81,6 +81,7 @@ export class App {
       updates: this.#updates,
       pool: () => this.#pool,
       now: () => this.#now(),
+      exportsOnlyUsed: () => this.#config.only_used_metrics,
       describeProcess: () => ({
         reload: this.#reloader.state,
         isDemo: this.demo !== undefined,

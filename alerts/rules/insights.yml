@@ -358,7 +358,7 @@ groups:
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             If {{ $labels.member }} failed now, the other members could not replace it:
             {{ $labels.resource }}{{ with $labels.name }} {{ . }}{{ end }} would not be sufficient.
-            rackwatch_member_loss_margin_bytes and _ratio show how much is missing. Free or add capacity, or accept the risk.
+            rackwatch doctor shows how much is missing. Free or add capacity, or accept the risk.
           runbook_url: /runbooks/MemberLossNotSurvivable.md
           dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "33827" # Loss of a server

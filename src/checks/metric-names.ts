@@ -25,10 +25,6 @@ function compile(pattern: string): RegExp[] {
   }
 }
 
-export const unionOfNames = (sets: readonly MetricNames[]): MetricNames => ({
-  has: (name) => sets.some((names) => names.has(name)),
-});
-
 /** Whether an expression reads a metric family, including the `_bucket`, `_sum` and `_count` series. */
 export const readsFamily = (names: MetricNames, family: string): boolean =>
   ['', '_bucket', '_sum', '_count'].some((suffix) => names.has(family + suffix));

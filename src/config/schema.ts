@@ -38,6 +38,12 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
       .describe(
         'How often `serve` reads a target that nobody has scraped within this time, from 1s to a quarter of the shortest `stale_after`. `min_age` still applies. With `false`, only requests such as scrapes read the targets.',
       ),
+    only_used_metrics: z
+      .boolean()
+      .default(false)
+      .describe(
+        'Export only the metrics that the shipped dashboards and rules read, and the usage of instances and servers. The web UI and the alerts stay the same.',
+      ),
     hosts: z
       .array(z.string().regex(/^[A-Za-z0-9_.-]+$/, 'not a host name'))
       .default([])

@@ -5,12 +5,14 @@ import { exposedTexts } from '../engine/snapshot.ts';
 import type { TargetView } from '../engine/target.ts';
 import type { TargetFilter, TargetPool } from '../engine/target-pool.ts';
 import { expose } from '../engine/text/exposition.ts';
+import type { Families } from '../engine/text/family-text.ts';
 import { SampleBuffer } from '../engine/text/sample-buffer.ts';
 import type { Assessment } from '../verdict/assessment.ts';
 import type { Evaluation } from '../verdict/records.ts';
 import type { UpdateSchedule } from '../verdict/update-schedule.ts';
 import { createProcessRegistry } from './process-metrics.ts';
 import { emitTarget, emitTimeZone, renderSelfMetrics } from './self-metrics.ts';
+import { isUsedFamily } from './used-families.ts';
 
 /** Value of `?source=` for rackwatch's own metrics and the insights. */
 export const SELF_SOURCE = 'rackwatch';
@@ -31,6 +33,8 @@ interface ScraperOptions {
   /** A reload replaces the pool, even during a scrape. */
   pool(): TargetPool;
   now(): WallMs;
+  /** The current value of `only_used_metrics`. */
+  exportsOnlyUsed(): boolean;
   describeProcess(): Pick<SelfMetrics, 'reload' | 'isDemo' | 'processErrors'>;
 }
 
@@ -63,7 +67,7 @@ export class Scraper {
     const buffer = new SampleBuffer();
     emitTarget(buffer.emit, view);
     emitTimeZone(buffer.emit, this.#options.now());
-    return expose([buffer.seal(), ...exposedTexts(view.snapshot)]);
+    return this.#expose([buffer.seal(), ...exposedTexts(view.snapshot)]);
   }
 
   #renderPart(views: readonly TargetView[], filter: TargetFilter): Promise<Buffer[]> {
@@ -82,7 +86,18 @@ export class Scraper {
     const evaluation = updates.run(() => assessment.update(allViews, nowMs));
     const alerts = assessment.alerts.report(pool().sources, undefined);
     const chunks = await this.#render({ ...describeProcess(), views, alerts, nowMs }, evaluation);
-    return [...chunks, Buffer.from(await this.registry.metrics())];
+    return [...chunks, Buffer.from(await this.#renderProcess())];
+  }
+
+  async #renderProcess(): Promise<string> {
+    if (!this.#options.exportsOnlyUsed()) return this.registry.metrics();
+    const used = this.registry.getMetricsAsArray().filter(({ name }) => isUsedFamily(name));
+    const texts = await Promise.all(used.map(({ name }) => this.registry.getSingleMetricAsString(name)));
+    return texts.map((text) => `${text}\n`).join('');
+  }
+
+  #expose(texts: readonly Families[]): Buffer[] {
+    return expose(texts, this.#options.exportsOnlyUsed() ? isUsedFamily : undefined);
   }
 
   /** Without an evaluation, the text has neither the verdict nor the insights. */
@@ -96,7 +111,7 @@ export class Scraper {
     };
     const insights = evaluation ? await assessment.deriveInsights(evaluation) : [];
     await yieldIfNeeded();
-    return expose([
+    return this.#expose([
       renderSelfMetrics({ ...scrape, insights, conclusions }),
       ...scrape.views.flatMap(({ snapshot }) => exposedTexts(snapshot)),
       ...insights.flatMap(({ text }) => text ?? []),

@@ -90,6 +90,7 @@ export function appOf(options: Options = {}): App {
       listen: '127.0.0.1:0',
       scrape_timeout: scrapeTimeoutMs,
       read_interval: false,
+      only_used_metrics: false,
       hosts: [...(options.hosts ?? ['rackwatch.example.net'])],
       reload_by_http: false,
       accept_by_http: false,

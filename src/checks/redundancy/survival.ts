@@ -76,7 +76,7 @@ const memberLossNotSurvivable = defineFault({
     description: template`
       If {{ $labels.member }} failed now, the other members could not replace it:
       {{ $labels.resource }}{{ with $labels.name }} {{ . }}{{ end }} would not be sufficient.
-      rackwatch_member_loss_margin_bytes and _ratio show how much is missing. Free or add capacity, or accept the risk.
+      rackwatch doctor shows how much is missing. Free or add capacity, or accept the risk.
     `,
     dashboard: ['rackwatch-cluster', 'Loss of a server'],
   },

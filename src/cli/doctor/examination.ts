@@ -1,5 +1,4 @@
 import type { App } from '../../app.ts';
-import { unionOfNames } from '../../checks/metric-names.ts';
 import { type AnyInsight, type FactsView, factsView } from '../../engine/insight.ts';
 import { type CollectorOutcome, type Failure, isUnexpected } from '../../engine/snapshot.ts';
 import type { AnySource } from '../../engine/source.ts';
@@ -18,6 +17,7 @@ import { alertsUsing } from '../alerts/switched-off.ts';
 import { fullReadTimeoutMs } from '../open-app.ts';
 import { listAlertsThatCannotFire } from './cannot-fire.ts';
 import { listDeliveryFaults } from './delivery.ts';
+import { findDuplicates } from './duplicates.ts';
 import type { DoctorInput } from './input.ts';
 import { findMutedOutages } from './muted-outages.ts';
 import { reportProbes } from './probes.ts';
@@ -36,7 +36,7 @@ export async function examine(
   isScraped = false,
 ): Promise<Report> {
   const { config } = app;
-  await app.scrape(app.deadline(fullReadTimeoutMs(config)));
+  const page = Buffer.concat(await app.scrape(app.deadline(fullReadTimeoutMs(config)))).toString();
   await app.finishReads();
   const descriptions = await app.describe();
   const views = app.views();
@@ -45,7 +45,6 @@ export async function examine(
   const insightResults = await app.deriveInsights();
   const alerts = readShippedAlerts();
   const panels = readShippedPanels();
-  const usedMetrics = unionOfNames([...alerts, ...panels].map(({ metrics }) => metrics));
   if (isScraped) app.recordScrape(true);
   const { acceptedOutages, incidents, layers, notVerified, sentence, state } = app.verdict();
   const input: DoctorInput = { config, sources, insights, views, facts, alerts, nowMs: Date.now() };
@@ -82,7 +81,8 @@ export async function examine(
     not_verified: notVerified,
     not_configured: listUnconfiguredSources(config, sources, alerts, panels),
     joins: measureJoins(facts).map(({ join, missed, names, total }) => ({ join, total, missed, names })),
-    series: countAllSeries(config, views, usedMetrics),
+    series: countAllSeries(config, views, page),
+    duplicates: await findDuplicates(config, input.nowMs),
     next_failure: predictNextFailure(app.failureImpact()),
     notifications: listDeliveryFaults(incidents, 'AlertingInterrupted'),
     not_applied: app.delivery.files ? listDeliveryFaults(incidents, 'ConfigurationNotApplied') : [],

@@ -4,6 +4,7 @@ import type { JoinName } from '../../model/joins/misses.ts';
 import type { Layer } from '../../model/layers.ts';
 import type { NextFailure } from '../../model/next-failure/next-failure.ts';
 import type { UnconfiguredSource } from '../alerts/not-configured.ts';
+import type { Duplicate } from './duplicates.ts';
 import type { ProbeReport } from './probes.ts';
 import type { LimitDifference } from './rule-problems.ts';
 import type { SeriesReport } from './series.ts';
@@ -55,6 +56,8 @@ export interface Report {
   readonly joins: readonly JoinReport[];
   /** Number of series, and families that could be dropped; informational. */
   readonly series: SeriesReport;
+  /** Series that the Prometheus of `links` also gets from other jobs; informational. */
+  readonly duplicates: readonly Duplicate[];
   readonly next_failure: NextFailure;
 }
 

@@ -1,9 +1,14 @@
-import { type MetricNames, readsFamily } from '../../checks/metric-names.ts';
 import type { Config } from '../../config/schema.ts';
 import type { SourceSettings } from '../../engine/source.ts';
 import type { TargetView } from '../../engine/target.ts';
+import { isUsedFamily } from '../../telemetry/used-families.ts';
 
 export interface SeriesReport {
+  /** The series of `/metrics`, including the derived ones and those about rackwatch. */
+  readonly exported: number;
+  /** The part of `exported` that `only_used_metrics` would omit. */
+  readonly unused: number;
+  /** The series that the sources provide, before `only_used_metrics` applies. */
   readonly total: number;
   readonly sources: readonly SourceSeries[];
   /** Largest families first. */
@@ -17,7 +22,7 @@ interface SourceSeries {
   readonly most_of_one_target: number;
   /** Configured limit; null if there is none. */
   readonly max_series: number | null;
-  /** Largest families that no shipped alert or panel uses: candidates for `drop_families`. */
+  /** Largest families that no shipped dashboard or rule reads. */
   readonly unused: readonly FamilySeries[];
 }
 
@@ -30,8 +35,8 @@ interface FamilySeries {
 const MAX_FAMILIES = 10;
 const MAX_UNUSED = 5;
 
-/** @param usedMetrics metrics that alerts and panels read */
-export function countAllSeries(config: Config, views: readonly TargetView[], usedMetrics: MetricNames): SeriesReport {
+/** @param page the text of `/metrics` */
+export function countAllSeries(config: Config, views: readonly TargetView[], page: string): SeriesReport {
   const sourceNames = [...new Set(views.map(({ source }) => source))];
   const sources = sourceNames.map((source) => {
     const targets = views.filter((view) => view.source === source);
@@ -44,16 +49,29 @@ export function countAllSeries(config: Config, views: readonly TargetView[], use
         series: sumSeries(families),
         most_of_one_target: Math.max(0, ...targets.map((view) => sumSeries(countByFamily(source, [view])))),
         max_series: (settings?.['max_series'] as number | undefined) ?? null,
-        unused: families.filter(({ family }) => !readsFamily(usedMetrics, family)).slice(0, MAX_UNUSED),
+        unused: families.filter(isUnused).slice(0, MAX_UNUSED),
       },
     };
   });
   const families = sources.flatMap((source) => source.families).toSorted((a, b) => b.series - a.series);
   return {
+    ...countExported(page),
     total: sumSeries(families),
     sources: sources.map(({ summary }) => summary),
-    families: families.slice(0, MAX_FAMILIES),
+    families: families.filter((family) => !config.only_used_metrics || !isUnused(family)).slice(0, MAX_FAMILIES),
   };
+}
+
+function countExported(page: string): Pick<SeriesReport, 'exported' | 'unused'> {
+  const counts = { exported: 0, unused: 0 };
+  let isUsed = true;
+  for (const line of page.split('\n')) {
+    if (line.startsWith('# TYPE ')) isUsed = isUsedFamily(line.split(' ')[2] ?? '');
+    if (line === '' || line.startsWith('#')) continue;
+    counts.exported++;
+    if (!isUsed) counts.unused++;
+  }
+  return counts;
 }
 
 /** Largest families first. */
@@ -68,17 +86,20 @@ function countByFamily(source: string, views: readonly TargetView[]): readonly F
     .toSorted((a, b) => b.series - a.series);
 }
 
+const isUnused = ({ family }: FamilySeries): boolean => !isUsedFamily(family);
+
 const sumSeries = (families: readonly FamilySeries[]): number =>
   families.reduce((total, { series }) => total + series, 0);
 
-export function describeSeries({ families, sources, total }: SeriesReport): readonly string[] {
+export function describeSeries({ families, sources, total, unused }: SeriesReport): readonly string[] {
   if (total === 0) return [];
-  const sourceLines = sources.flatMap(({ max_series: limit, most_of_one_target: largest, series, source, unused }) => {
-    const line = `${source}: ${series}, at most ${largest} per target${limit === null ? '' : ` (max_series: ${limit})`}`;
-    if (unused.length === 0) return [line];
-    const names = unused.map(({ family }) => family).join(', ');
-    return [line, `  ${sumSeries(unused)} unused by alerts and panels: drop_families: [${names}]`];
-  });
-  if (families.length === 0) return sourceLines;
-  return [...sourceLines, `largest: ${families.map(({ family, series }) => `${family} ${series}`).join(', ')}`];
+  const lines = sources.map(
+    ({ max_series: limit, most_of_one_target: largest, series, source }) =>
+      `read from ${source}: ${series}, at most ${largest} per target${limit === null ? '' : ` (max_series: ${limit})`}`,
+  );
+  if (families.length > 0)
+    lines.push(`largest: ${families.map(({ family, series }) => `${family} ${series}`).join(', ')}`);
+  if (unused > 0)
+    lines.push(`To omit the ${unused} series that no shipped dashboard or rule reads, set only_used_metrics: true.`);
+  return lines;
 }

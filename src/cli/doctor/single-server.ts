@@ -20,9 +20,5 @@ export const forSingleServer = (report: Report): Report => ({
     redundancy: report.next_failure.redundancy.filter(({ expected }) => expected > 1),
     member_loss: [],
   },
-  series: {
-    ...report.series,
-    sources: report.series.sources.map((source) => ({ ...source, unused: [] })),
-    families: [],
-  },
+  series: { ...report.series, families: [] },
 });

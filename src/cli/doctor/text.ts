@@ -5,6 +5,7 @@ import type { NextFailure } from '../../model/next-failure/next-failure.ts';
 import { describeMemberLoss, describeOsdLoss, describeRedundancy } from '../../model/next-failure/next-failure-text.ts';
 import type { UnconfiguredSource } from '../alerts/not-configured.ts';
 import { alignColumns, type Line, red, renderSections, section, wrapNames } from '../layout.ts';
+import type { Duplicate } from './duplicates.ts';
 import { cellsOfProbe } from './probes.ts';
 import type {
   AlertsThatCannotFire,
@@ -44,6 +45,7 @@ export function renderReport(full: Report, { colour: hasColour, isSingleServer =
         `    ${remedy}.`,
       ]),
     ),
+    section('Series that Prometheus has twice', report.duplicates.flatMap(describeDuplicate)),
     section('Probes', describeProbes(report.probes)),
     section('Layers in use that rackwatch does not read', report.layers.flatMap(describeLayer)),
     section('Not configured', report.not_configured.map(describeNotConfigured)),
@@ -69,7 +71,7 @@ export function renderReport(full: Report, { colour: hasColour, isSingleServer =
       ifEmpty(nextFailure.known ? 'None found.' : 'Unknown: no source provides redundancy data.'),
     ),
     section(
-      `Series for Prometheus: ${series.total}`,
+      `Series for Prometheus: ${series.exported}`,
       describeSeries(series).map((line) => `  ${line}`),
     ),
   ];
@@ -265,6 +267,11 @@ const describeNextFailure = (nextFailure: NextFailure): Line[] =>
     ...nextFailure.member_loss.map(describeMemberLoss),
     ...nextFailure.osd_loss.map(describeOsdLoss),
   ].map((line) => red(`  ${line}`));
+
+const describeDuplicate = ({ jobs, remedy, source }: Duplicate): string[] => [
+  `  ${source}_*: from rackwatch, and from the ${jobs.length === 1 ? 'job' : 'jobs'} ${enumerate(jobs)}`,
+  `    ${remedy}.`,
+];
 
 const describeLimit = ({ alert, configured, loaded }: Report['limits'][number]): string =>
   `  ${alert}: ${configured} s here, ${loaded} s in Prometheus`;

@@ -3,7 +3,7 @@ import { type Families, type FamilyHeader, renderHeader } from './family-text.ts
 export const TEXT_FORMAT = 'text/plain; version=0.0.4; charset=utf-8';
 
 /** Builds the metrics text with one header per family. If headers of a family differ, the first one is used. */
-export function expose(texts: Iterable<Families>): Buffer[] {
+export function expose(texts: Iterable<Families>, isExported?: (family: string) => boolean): Buffer[] {
   const families = new Map<string, { header: FamilyHeader; chunks: Buffer[] }>();
   for (const text of texts) {
     for (const [name, { header, chunks }] of text) {
@@ -15,7 +15,8 @@ export function expose(texts: Iterable<Families>): Buffer[] {
   const page: Buffer[] = [];
   for (const name of [...families.keys()].sort()) {
     const family = families.get(name);
-    if (family?.chunks.length) page.push(headerBytes(family.header), ...family.chunks);
+    if (family?.chunks.length && (!isExported || isExported(name)))
+      page.push(headerBytes(family.header), ...family.chunks);
   }
   return page;
 }

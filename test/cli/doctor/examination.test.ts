@@ -113,7 +113,14 @@ test('shows version and clock of a working target', async () => {
     without_input: { alerts: [], panels: {} },
     joins: [],
     next_failure: { known: false, redundancy: [], member_loss: [], osd_loss: [] },
-    series: { total: 0, sources: [expect.objectContaining({ source: 'fake', series: 0 })], families: [] },
+    duplicates: [],
+    series: {
+      total: 0,
+      exported: expect.any(Number),
+      unused: expect.any(Number),
+      sources: [expect.objectContaining({ source: 'fake', series: 0 })],
+      families: [],
+    },
   });
 });
 

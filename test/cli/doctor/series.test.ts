@@ -27,29 +27,38 @@ const view = (source: string, target: string, families: Readonly<Record<string, 
   },
 });
 
-const config = { sources: { lxd: { max_series: 500 }, ceph: {} } } as unknown as Config;
+const config = { only_used_metrics: false, sources: { lxd: { max_series: 500 }, ceph: {} } } as unknown as Config;
 const views = [
-  view('lxd', 'abydos', { lxd_cpu_seconds_total: 30, lxd_disk_reads_completed_total: 20, lxd_empty: 0 }),
-  view('lxd', 'langara', { lxd_cpu_seconds_total: 10 }),
-  view('ceph', 'ceph', { ceph_latency: 12 }),
+  view('lxd', 'abydos', { lxd_procs_total: 30, lxd_disk_reads_completed_total: 20, lxd_empty: 0 }),
+  view('lxd', 'langara', { lxd_procs_total: 10 }),
+  view('ceph', 'ceph', { rackwatch_ceph_rbd_latency_seconds: 12 }),
   { source: 'ceph', target: 'silent', up: false, maxAgeMs: 180_000, errorCounts: new Map() },
 ];
 
+const page = `# TYPE lxd_procs_total gauge
+lxd_procs_total 1
+# TYPE nodejs_gc_duration_seconds histogram
+nodejs_gc_duration_seconds_sum 1
+nodejs_gc_duration_seconds_count 1
+`;
+
 test('lists series by source and family, and unused ones', () => {
-  const report = countAllSeries(config, views, new Set(['lxd_cpu_seconds_total', 'ceph_latency_sum']));
-  expect(report.total).toBe(72);
+  const report = countAllSeries(config, views, page);
+  expect(report).toMatchObject({ total: 72, exported: 3, unused: 2 });
   expect(report.sources).toMatchObject([
     { source: 'lxd', series: 60, most_of_one_target: 50, max_series: 500 },
     { source: 'ceph', series: 12, most_of_one_target: 12, max_series: null, unused: [] },
   ]);
   expect(describeSeries(report)).toEqual([
-    'lxd: 60, at most 50 per target (max_series: 500)',
-    '  20 unused by alerts and panels: drop_families: [lxd_disk_reads_completed_total]',
-    'ceph: 12, at most 12 per target',
-    'largest: lxd_cpu_seconds_total 40, lxd_disk_reads_completed_total 20, ceph_latency 12',
+    'read from lxd: 60, at most 50 per target (max_series: 500)',
+    'read from ceph: 12, at most 12 per target',
+    'largest: lxd_procs_total 40, lxd_disk_reads_completed_total 20, rackwatch_ceph_rbd_latency_seconds 12',
+    'To omit the 2 series that no shipped dashboard or rule reads, set only_used_metrics: true.',
   ]);
+  const reduced = countAllSeries({ ...config, only_used_metrics: true }, views, '');
+  expect(describeSeries(reduced).at(-1)).toBe('largest: lxd_procs_total 40, rackwatch_ceph_rbd_latency_seconds 12');
 });
 
 test('prints nothing if no target responds', () => {
-  expect(describeSeries(countAllSeries(config, [], new Set()))).toEqual([]);
+  expect(describeSeries(countAllSeries(config, [], ''))).toEqual([]);
 });

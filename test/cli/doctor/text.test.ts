@@ -47,7 +47,8 @@ const healthy: Report = {
   without_input: { alerts: [], panels: {} },
   joins: [{ join: 'osd_member', total: 12, missed: 0, names: [] }],
   next_failure: { known: true, redundancy: [], member_loss: [], osd_loss: [] },
-  series: { total: 0, sources: [], families: [] },
+  series: { exported: 0, unused: 0, total: 0, sources: [], families: [] },
+  duplicates: [],
 };
 
 const ill: Report = {

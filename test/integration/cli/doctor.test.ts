@@ -180,7 +180,7 @@ test('the keys of --json do not change', async () => {
   expect(Object.keys(report)).toEqual([
     ...['version', 'verdict', 'targets', 'missing', 'idle_alerts', 'unmatched', 'limits', 'rules', 'without_input'],
     ...['probes', 'health_checks', 'untold', 'layers', 'not_verified', 'not_configured'],
-    ...['joins', 'series', 'next_failure', 'notifications', 'not_applied', 'ok'],
+    ...['joins', 'series', 'duplicates', 'next_failure', 'notifications', 'not_applied', 'ok'],
   ]);
   expect(Object.keys(report.targets[0] ?? {})).toEqual([
     'source',

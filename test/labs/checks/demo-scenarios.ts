@@ -24,9 +24,9 @@ const pausesForRepair = [6, 2, 61];
 const narrowSetupOf = (scenario: Scenario): Setup | undefined =>
   isSimple(scenario) ? { lxd: cheapLxd, ...setupOf(scenario) } : undefined;
 
-async function startDemo(setup?: Setup): Promise<WatchedDemo> {
+async function startDemo(setup?: Setup, onlyUsedMetrics = false): Promise<WatchedDemo> {
   const keysOf = (source: string) => setup?.[source] ?? {};
-  const demo = await watchDemo({ writesStateFile: true, only: setup && Object.keys(setup), keysOf });
+  const demo = await watchDemo({ writesStateFile: true, only: setup && Object.keys(setup), keysOf, onlyUsedMetrics });
   onTestFinished(demo.close);
   return demo;
 }
@@ -70,9 +70,12 @@ async function expectRecovery(demo: WatchedDemo): Promise<void> {
   reasons.expectAll(/^(repaired|no further events)$/);
 }
 
-/** Reads are expensive, so all laws share one run: the fault, its acceptance, and its repair. */
+/**
+ * Reads are expensive, so all laws share one run: the fault, its acceptance, and its repair. The narrow form also has
+ * `only_used_metrics`, so the stored alerts and the expected states show that this setting changes nothing.
+ */
 async function expectLaws({ name, steps }: Scenario, setup: Setup | undefined): Promise<void> {
-  const demo = await startDemo(setup);
+  const demo = await startDemo(setup, setup !== undefined);
   const [alert, expected] = expectations[name] ?? [];
   let states: PartStates = {};
   let isReached = false;

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findScenario } from '../../../src/demo/scenarios/index.ts';
+import { isUsedFamily } from '../../../src/telemetry/used-families.ts';
 import { type BuiltPanel, built, contentPanels, dashboardOf, type Values } from '../../dashboards/built.ts';
 import { emptyColumns, emptyWhenHealthy } from '../../dashboards/empty-panels.ts';
 import { describeLab } from '../../support/labs/lab.ts';
@@ -22,8 +23,17 @@ const schedules = [
   ...[16, 31, 46].map((offset) => ({ interval: 60, offset, ranges: [SHORTEST_RANGE] })),
 ].map((schedule, index) => ({ ...schedule, shift: -(index + 1) * 86_400 }));
 
-/** They are only for the dashboards of other projects. */
-const NATIVE_CEPH = /^ceph_(?!\w+_metadata).*\n/gm;
+/** No earlier day reaches into its ranges. */
+const oldest = schedules.at(-1) as (typeof schedules)[number];
+
+/** They are only for the dashboards of other projects, and the README's job drops them. */
+const NATIVE_CEPH = /^ceph_.*\n/gm;
+
+const onlyUsed = (page: string): string =>
+  page
+    .split(/^(?=# HELP )/m)
+    .filter((family) => isUsedFamily(family.split(' ', 3)[2] ?? ''))
+    .join('');
 
 const play = (name: string) => (demo: WatchedDemo) => findScenario(name).steps[0]?.act(demo.state);
 
@@ -56,6 +66,8 @@ async function problemsOf(view: View, title: string, panel: BuiltPanel, values: 
 
 describeLab('prometheus', () => {
   let prometheus: Awaited<ReturnType<typeof startOn>>;
+  /** Has the faults, and the last minutes of the healthy cluster, as `only_used_metrics` exports them. */
+  let reduced: typeof prometheus;
   let start: number;
   /** The time and the headline of the web UI after each event. */
   const stories = new Map<string, { readonly end: number; readonly headline: string }>();
@@ -100,9 +112,37 @@ describeLab('prometheus', () => {
     }
     await backfill(data, faulty);
     prometheus = await startOn(data);
+    const reducedData = temporaryFolder();
+    const { offset, shift } = oldest;
+    await backfill(
+      reducedData,
+      healthy.map(({ at, text }) => ({ text: onlyUsed(text), at: at + shift + offset })),
+    );
+    await backfill(
+      reducedData,
+      faulty.map(({ at, text }) => ({ text: onlyUsed(text), at })),
+    );
+    reduced = await startOn(reducedData);
   });
 
-  afterAll(() => prometheus?.stop());
+  afterAll(() => Promise.all([prometheus?.stop(), reduced?.stop()]));
+
+  test.each(['no fault', 'a dead server'])('with %s, only_used_metrics changes no panel', async (event) => {
+    const end = stories.get(event)?.end ?? start + oldest.shift + HEALTHY_SECONDS;
+    const [full, small] = [prometheus, reduced].map(({ url }) => ({ url, end, range: SHORTEST_RANGE })) as [View, View];
+    for (const [, dashboard] of built) {
+      const values = await resolveVariables(full, dashboard, 'All');
+      expect(await resolveVariables(small, dashboard, 'All')).toEqual(values);
+      for (const panel of contentPanels(dashboard))
+        for (const target of panel.targets ?? []) {
+          const [expected, actual] = await Promise.all(
+            [full, small].map((view) => runTarget(view, panel, target, values)),
+          );
+          // Sums and ties depend on the order of the series, so equal inputs are the stricter test.
+          expect(actual?.samplesRead, `${dashboard.title}: ${panel.title}`).toBe(expected?.samplesRead);
+        }
+    }
+  });
 
   describe.each(schedules)('scraped every $interval s, at second $offset', ({ ranges, shift }) => {
     test.each(ranges)('all panels have data for a range of %i s', async (range) => {

@@ -4,6 +4,7 @@ import { describeLab } from '../../support/labs/lab.ts';
 import { endedClusters } from './ended-clusters.ts';
 import { failedSupplies } from './failed-supplies.ts';
 import { foreignAlerts, worstFault } from './faults.ts';
+import { guideExamples } from './guide-examples.ts';
 import { instanceDisks } from './instance-disks.ts';
 import { machines } from './machines.ts';
 import { recordedVariable } from './recorded.ts';
@@ -28,6 +29,7 @@ describeLab('promtool', () => {
     ['dashboards show the instances of a dead member as down', deadMember],
     ['dashboards show the same disk usage as the pages', instanceDisks],
     ['dashboards and rules only show the values of a virtual machine that its agent reports', machines],
+    ['the examples of the metrics guide answer their questions', guideExamples],
     ['dashboards show a steady load as a flat line', steadyLoad],
   ])('%s', (_, write) => expectCasesToPass(write()));
 });

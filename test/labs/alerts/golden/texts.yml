@@ -68,7 +68,7 @@ LinkBusy:
   - value=88%
 MemberLossNotSurvivable:
   - "summary=The cluster would not survive the loss of langara: memory"
-  - "description=If langara failed now, the other members could not replace it: memory would not be sufficient. rackwatch_member_loss_margin_bytes and _ratio show how much is missing. Free or add capacity, or accept the risk."
+  - "description=If langara failed now, the other members could not replace it: memory would not be sufficient. rackwatch doctor shows how much is missing. Free or add capacity, or accept the risk."
 MemberVersionsDiffer:
   - value=2
 NatPortsExhausted:

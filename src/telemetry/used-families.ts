@@ -1,0 +1,10 @@
+import { readsFamily } from '../checks/metric-names.ts';
+import { memory } from '../insights/memory.ts';
+import { usage } from '../insights/usage.ts';
+import { usedMetrics } from './used-metrics.ts';
+
+/** People write their own alerts with these, whether a shipped panel shows them or not. */
+const usageFamilies = new Set([...usage.metrics, ...memory.metrics].map(({ name }) => name));
+
+/** Whether a family is exported with `only_used_metrics`. */
+export const isUsedFamily = (family: string): boolean => usageFamilies.has(family) || readsFamily(usedMetrics, family);
