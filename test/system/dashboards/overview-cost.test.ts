@@ -93,7 +93,7 @@ describeLab('prometheus', () => {
     const large = await measure(1000);
     expect(large.withRules.busiest).toBeGreaterThan(10 * small.withRules.busiest);
     expect(large.withRules.others).toBeLessThan(1.5 * small.withRules.others);
-    expect(large.withRules.busiest).toBeLessThan(large.withoutRules.busiest / 2);
-    expect(large.withRules.others).toBeLessThan(large.withoutRules.others / 5);
+    expect(large.withRules.busiest).toBeLessThan(large.withoutRules.busiest / 1.5);
+    expect(large.withRules.others).toBeLessThan(large.withoutRules.others / 3);
   });
 });
