@@ -1,15 +1,13 @@
 import { steps, upOrDown, yesIsGood } from './kit/colors.ts';
 import { cephHealth } from './kit/common-panels.ts';
 import { defineDashboard } from './kit/dashboard.ts';
-import { faultRow, worstFault } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
 import { bars, graph } from './kit/panels.ts';
-import { computed } from './kit/recordings.ts';
 import { job, memberColumn, variable } from './kit/shared.ts';
 import { table } from './kit/table.ts';
 import * as shared from './overview/ceph.ts';
 import { osdsDown, slowOperations } from './storage/health.ts';
-import { ofClass, ofPool, storageFaults, usedSteps } from './storage/selectors.ts';
+import { ofClass, ofPool, usedSteps } from './storage/selectors.ts';
 
 const osds = table({
   title: 'OSDs',
@@ -58,23 +56,8 @@ const versions = table({
 });
 
 const ofImage = `${ofPool}, name!=""`;
-const perOsd = (part: 'sum' | 'count') =>
-  `max by (osd, member, device_class, operation) (rate(rackwatch_ceph_osd_operation_latency_seconds_${part}{${ofClass}}[5m]))`;
 const perImage = (part: 'sum' | 'count') =>
   `max by (pool, image, project, name, operation) (rate(rackwatch_ceph_rbd_latency_seconds_${part}{${ofImage}}[5m]))`;
-
-const meanOfClass = computed('device_class:rackwatch_ceph_osd_operation_latency_seconds:mean5m');
-
-const osdsSlowerThanClass = bars({
-  title: 'OSDs slower than their class',
-  needs: 'performance counters of the OSDs',
-  description: 'The ten slowest OSDs: latency as a multiple of the average of their device class.',
-  queries: {
-    'osd.{{osd}} {{member}} {{operation}}': `topk(10, ${perOsd('sum')} / (${perOsd('count')} > 0) / on(device_class, operation) group_left() max by (device_class, operation) ${meanOfClass})`,
-  },
-  decimals: 1,
-  thresholds: steps([0, 'good'], [2, 'warning'], [4, 'bad']),
-});
 
 const commitLatencyByOsd = graph({
   title: 'Commit latency by OSD',
@@ -124,18 +107,11 @@ export const ceph = defineDashboard({
   ],
   rows: [
     top(
-      line(
-        3,
-        [worstFault(storageFaults), 9],
-        cephHealth('Health'),
-        { ...osdsDown, details: 'OSDs' },
-        { ...slowOperations, next: 'storage' },
-      ),
-      line(7, shared.iops(ofPool), shared.throughput(ofPool), shared.latency('$device_class')),
+      line(3, cephHealth('Health'), { ...osdsDown, details: 'OSDs' }, { ...slowOperations, next: 'storage' }),
+      line(7, shared.iops(ofPool), shared.throughput(ofPool), shared.latency(ofClass)),
       line(8, iopsByPool, commitLatencyByOsd),
     ),
-    row('OSDs', line(9, [osds, 14], osdsSlowerThanClass)),
-    faultRow(storageFaults),
+    row('OSDs', line(9, osds)),
     collapsed('Instances', line(8, topIops, topLatency)),
     collapsed('File systems and versions', line(5, [fileSystems, 7], versions)),
   ],

@@ -5,13 +5,15 @@ import * as nextFailure from './cluster/next-failure.ts';
 import * as services from './cluster/services.ts';
 import { cephHealth, clusterState, instancesDown, stateByPart, transitPeers } from './kit/common-panels.ts';
 import { defineDashboard } from './kit/dashboard.ts';
-import { alertTable, type FaultScope, faultRow, worstFault } from './kit/findings.ts';
+import { alertTable, type FaultScope, faultRow } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
 import { job, membersOf } from './kit/shared.ts';
 import * as ceph from './overview/ceph.ts';
-import { cpu, memory, selectedMembers } from './overview/servers.ts';
+import { cpu, memory } from './overview/servers.ts';
 
 const faults: FaultScope = { subjects: 'the cluster', members: 'selected' };
+
+const selectedMembers = 'member=~"$member"';
 
 export const cluster = defineDashboard({
   name: 'cluster',
@@ -19,15 +21,7 @@ export const cluster = defineDashboard({
   variables: [membersOf('rackwatch_member_maintenance')],
   rows: [
     top(
-      line(
-        3,
-        [clusterState, 3],
-        worstFault(faults),
-        [health.criticalAlerts, 3],
-        [health.warnings, 3],
-        [instancesDown, 4],
-        [health.redundancyLost, 4],
-      ),
+      line(3, [clusterState, 4], health.criticalAlerts, health.warnings, instancesDown, health.redundancyLost),
       line(7, [stateByPart, 10], members.members),
       line(
         6,

@@ -3,7 +3,7 @@ import * as health from './dns/health.ts';
 import * as nsd from './dns/nsd.ts';
 import * as unbound from './dns/unbound.ts';
 import { defineDashboard } from './kit/dashboard.ts';
-import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
+import { type FaultScope, faultRow, stateOf } from './kit/findings.ts';
 import { line, row, top } from './kit/layout.ts';
 import { job, variable } from './kit/shared.ts';
 
@@ -19,7 +19,7 @@ export const dns = defineDashboard({
   variables: [variable('name', 'Instance', 'dns_up', { matchers: `${job}, role!="anycast"` })],
   rows: [
     top(
-      line(3, [worstFault(faults), 8], health.anycast, health.serversDown, health.wrongResponses, health.outdatedZones),
+      line(3, [stateOf(faults), 4], health.anycast, health.serversDown, health.wrongResponses, health.outdatedZones),
       line(7, nsd.queries, unbound.queries, answers.responseTime),
       line(9, answers.servers, answers.serversBehindAnycastAddress),
     ),

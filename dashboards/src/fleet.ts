@@ -5,11 +5,11 @@ import { line, row, top } from './kit/layout.ts';
 import { linkTo } from './kit/links.ts';
 import { bars, graph, stat, timeline } from './kit/panels.ts';
 import { firingAlerts, refIdOf, withClusterName } from './kit/query.ts';
-import { ALERTS_NOTE, computed, hasRules } from './kit/recordings.ts';
+import { ALERTS_NOTE, hasRules } from './kit/recordings.ts';
 import { job } from './kit/shared.ts';
 import { type Column, table } from './kit/table.ts';
 import { parts, verdictOf, verdictTexts } from './kit/verdict.ts';
-import { totalMemory } from './overview/servers.ts';
+import { hostMemory, totalMemory } from './overview/servers.ts';
 import { usedSteps } from './storage/selectors.ts';
 
 const clusterColumn: Column = {
@@ -30,16 +30,14 @@ const countAlerts = (severity: string): string =>
     `count by (cluster) (${firingAlerts(`severity="${severity}"`)}) or 0 * max by (cluster) (${hasRules})`,
   );
 
-const memoryOfMembers = totalMemory('cluster, member', job);
-const usedByMember = computed('member:memory_used:bytes');
-const usedMemory = `${usedByMember} and on (cluster, member) ${memoryOfMembers}`;
-const measuredMemory = `${memoryOfMembers} and on (cluster, member) ${usedByMember}`;
+const sumOfMembers = (series: string): string => `sum by (cluster) (max by (cluster, member) (${series}))`;
+const measuredMemory = `${totalMemory(job)} and ${hostMemory(job)}`;
 
 const memory = graph({
   title: 'RAM',
   description: 'Used memory of the members that answer, as a share of their total.',
   queries: {
-    '{{cluster}}': withClusterName(`sum by (cluster) (${usedMemory}) / sum by (cluster) (${measuredMemory})`),
+    '{{cluster}}': withClusterName(`${sumOfMembers(hostMemory(job))} / ${sumOfMembers(measuredMemory)}`),
   },
   unit: 'percentunit',
   max: 1,

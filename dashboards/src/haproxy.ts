@@ -1,6 +1,6 @@
 import { badAbove0, upOrDown, warningAbove0 } from './kit/colors.ts';
 import { defineDashboard } from './kit/dashboard.ts';
-import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
+import { type FaultScope, faultRow, stateOf } from './kit/findings.ts';
 import { line, row, top } from './kit/layout.ts';
 import { graph, stat, timeline } from './kit/panels.ts';
 import { orZero } from './kit/query.ts';
@@ -156,7 +156,7 @@ export const haproxy = defineDashboard({
   variables: [variable('proxy', 'Proxy', 'haproxy_backend_status')],
   rows: [
     top(
-      line(3, [worstFault(faults), 8], backendsWithoutServer, serversDown, loadBalancersDown, queuedRequests),
+      line(3, [stateOf(faults), 4], backendsWithoutServer, serversDown, loadBalancersDown, queuedRequests),
       line(7, requests, errors, responseTime),
       line(7, trafficToClients, sessions, connectionErrors),
     ),

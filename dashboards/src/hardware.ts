@@ -5,7 +5,7 @@ import * as power from './hardware/power.ts';
 import { isSelectedAnswering } from './hardware/selectors.ts';
 import * as tables from './hardware/tables.ts';
 import { defineDashboard } from './kit/dashboard.ts';
-import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
+import { type FaultScope, faultRow, stateOf } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
 import { membersOf, ofMembers } from './kit/shared.ts';
 
@@ -26,15 +26,7 @@ export const hardware = defineDashboard({
   inputs: [{ name: 'price', label: 'Price per kWh', value: '0.30' }],
   rows: [
     top(
-      line(
-        3,
-        [worstFault(faults), 8],
-        [health.bmcsUnreachable, 4],
-        cooling.hottestSensor,
-        power.total,
-        power.energy,
-        power.cost,
-      ),
+      line(3, stateOf(faults), health.bmcsUnreachable, cooling.hottestSensor, power.total, power.energy, power.cost),
       line(8, cooling.temperatures, cooling.fans),
       line(7, power.powerByServer, tables.temperatures(ofMembers)),
     ),
@@ -45,10 +37,7 @@ export const hardware = defineDashboard({
       line(6, health.sensorsBeyondLimits, health.faultsByChassis),
       line(6, tables.unhealthyParts(ofMembers)),
     ),
-    collapsed(
-      'Voltages and other sensors',
-      line(8, [power.voltagesAndLimits, 10], cooling.inletTemperature, cooling.fanSpeedInPercent),
-    ),
+    collapsed('Voltages and other sensors', line(8, power.voltagesAndLimits, cooling.inletTemperature)),
     collapsed(
       'Parts and firmware',
       line(7, tables.drives(ofMembers)),

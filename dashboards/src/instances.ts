@@ -1,11 +1,12 @@
+import { selected } from './instances/selectors.ts';
 import * as snapshots from './instances/snapshots.ts';
 import * as state from './instances/state.ts';
+import * as busiest from './instances/top.ts';
 import * as usage from './instances/usage.ts';
 import { defineDashboard } from './kit/dashboard.ts';
-import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
+import { type FaultScope, faultRow, stateOf } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
 import { job, variable } from './kit/shared.ts';
-import { busiestInstances } from './overview/servers.ts';
 
 const faults: FaultScope = { subjects: 'instances', part: 'instances', members: 'selected' };
 
@@ -18,8 +19,8 @@ export const instances = defineDashboard({
   ],
   rows: [
     top(
-      line(3, [worstFault(faults), 9], state.running, state.down, state.displaced, state.oomKills, state.downPorts),
-      line(7, busiestInstances('project=~"$project", member=~"$member"'), usage.topMemory, usage.instancesByMember),
+      line(3, stateOf(faults), state.running, state.down, state.displaced, state.oomKills, state.downPorts),
+      line(7, busiest.cpu(selected), busiest.memory(selected), busiest.disk(selected), busiest.traffic(selected)),
       line(10, state.allInstances),
     ),
     row(

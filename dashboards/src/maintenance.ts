@@ -1,7 +1,7 @@
 import { steps, texts, upOrDown, warningAbove0 } from './kit/colors.ts';
 import { instancesDown } from './kit/common-panels.ts';
+import { componentColumn, componentLegends } from './kit/components.ts';
 import { defineDashboard } from './kit/dashboard.ts';
-import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
 import { graph, stat, timeline } from './kit/panels.ts';
 import { orNone, orZero } from './kit/query.ts';
@@ -50,15 +50,18 @@ const lossTolerated = stat({
 
 const phases = timeline({
   title: 'Phases',
-  description: 'Maintenance phase of each member: evacuating, evacuated, restoring, or normal operation.',
+  description:
+    'Maintenance phase of each member, and announced work on instances, servers or everything. Faults that planned work covers notify nobody.',
   queries: {
     '{{member}}': `max by (member) (rackwatch_member_maintenance_phase{${ofMembers}, phase="evacuating"}) + 2 * max by (member) (rackwatch_member_maintenance_phase{${ofMembers}, phase="evacuated"}) + 3 * max by (member) (rackwatch_member_maintenance_phase{${ofMembers}, phase="restoring"})`,
+    '{{name}}': `4 * group by (name) (rackwatch_planned_work_end_timestamp_seconds{${job}})`,
   },
   mappings: texts(
     { value: 0, text: 'normal', color: 'good' },
     { value: 1, text: 'evacuating', color: 'neutral' },
     { value: 2, text: 'evacuated', color: 'warning' },
     { value: 3, text: 'restoring', color: 'neutral' },
+    { value: 4, text: 'planned work', color: 'neutral' },
   ),
 });
 
@@ -67,17 +70,6 @@ const reachable = timeline({
   description: 'Whether rackwatch reaches each member directly. Shows reboots and failures.',
   queries: { '{{member}}': `max by (member) (rackwatch_member_reachable{${ofMembers}})` },
   mappings: upOrDown,
-});
-
-const plannedWork = timeline({
-  title: 'Planned work',
-  description: 'Announced work on instances, servers or everything. Faults that it covers notify nobody.',
-  queries: orNone(
-    `group by (name) (rackwatch_planned_work_end_timestamp_seconds{${job}})`,
-    `rackwatch_verdict{${job}}`,
-    'name',
-  ),
-  mappings: texts({ value: 1, text: 'planned', color: 'neutral' }, { value: 0, text: 'none', color: 'good' }),
 });
 
 const readyForReboot = timeline({
@@ -117,6 +109,7 @@ const componentsWithoutRedundancy = graph({
     `rackwatch_redundancy_faults_tolerated{${job}}`,
     'component',
   ),
+  styles: componentLegends,
   count: true,
   stacked: true,
 });
@@ -127,10 +120,7 @@ const timeWithoutRedundancy = table({
   queries: [
     `sort_desc(count_over_time((min by (component) (rackwatch_redundancy_faults_tolerated{${job}}) <= 0)[\${__range}:30s]) * 30)`,
   ],
-  columns: [
-    { field: 'component', title: 'Component', width: 140 },
-    { field: 'Value', title: 'Time', unit: 's', decimals: 0 },
-  ],
+  columns: [componentColumn, { field: 'Value', title: 'Time', unit: 's', decimals: 0 }],
   sortBy: { title: 'Time', descending: true },
 });
 
@@ -144,8 +134,6 @@ const cephRecovery = graph({
   count: true,
 });
 
-const faults: FaultScope = { subjects: 'the cluster', members: 'selected' };
-
 export const maintenance = defineDashboard({
   name: 'maintenance',
   description: 'Rolling reboots and planned work: phases of each member, moved instances, and time without redundancy.',
@@ -153,22 +141,13 @@ export const maintenance = defineDashboard({
   from: 'now-3h',
   rows: [
     top(
-      line(
-        3,
-        [worstFault(faults), 7],
-        [membersInMaintenance, 4],
-        longestMaintenance,
-        displacedInstances,
-        [instancesDown, 4],
-        lossTolerated,
-      ),
+      line(3, membersInMaintenance, longestMaintenance, displacedInstances, instancesDown, [lossTolerated, 4]),
       line(5, phases),
       line(5, reachable),
-      line(4, plannedWork),
       line(7, instancesByMember, componentsWithoutRedundancy, cephRecovery),
     ),
     row('Outstanding maintenance', line(7, [outstanding.versionsAndClocks, 13], outstanding.certificates)),
-    faultRow(faults, line(6, outstanding.serverWarnings)),
+    collapsed('Warnings of LXD or Incus', line(6, outstanding.serverWarnings)),
     collapsed(
       'Readiness, events and roles',
       line(5, readyForReboot),

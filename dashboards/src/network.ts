@@ -1,11 +1,12 @@
 import { defineDashboard } from './kit/dashboard.ts';
-import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
+import { type FaultScope, faultRow, stateOf } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
-import { membersOf, variable } from './kit/shared.ts';
+import { membersOf, ofMembers, variable } from './kit/shared.ts';
 import * as databases from './network/databases.ts';
 import * as health from './network/health.ts';
 import * as links from './network/links.ts';
 import * as networks from './network/networks.ts';
+import { ofNetwork } from './network/selectors.ts';
 import * as vswitch from './network/vswitch.ts';
 import * as traffic from './overview/traffic.ts';
 
@@ -13,22 +14,26 @@ const faults: FaultScope = { subjects: 'links and networks', part: 'network', me
 
 export const network = defineDashboard({
   name: 'network',
-  description: 'WAN, uplink and mesh links of the members; databases, controllers, gateways and ports of OVN.',
+  description: 'Gateways, ports, databases and controllers of OVN; WAN, uplink and mesh links of the members.',
   variables: [
     membersOf('(lxd|incus)_link_mtu_bytes'),
     variable('network', 'Network', '(ovn_network_info|lxd_network_up|incus_network_up)'),
   ],
   rows: [
     top(
-      line(3, [worstFault(faults), 8], health.linksDown, health.bondPortsDown, health.gatewaysDown, health.downPorts),
+      line(3, [stateOf(faults), 4], health.gatewaysDown, health.downPorts, health.linksDown, health.bondPortsDown),
+      line(7, networks.gatewaysByMember(ofNetwork), databases.delay(ofMembers), databases.pendingChanges),
+      line(9, networks.networks),
+    ),
+    row(
+      'Links',
       line(7, traffic.wan, traffic.uplink, traffic.mesh),
       line(9, [links.linksByMember, 15], links.busiestLinks),
     ),
-    row('OVN networks', line(9, networks.networks), line(8, [networks.pathToInternet, 14], networks.gatewaysByMember)),
     row(
-      'OVN databases and controllers',
+      'OVN databases, and paths to the internet',
       line(8, [databases.databaseServers, 15], databases.leader),
-      line(6, databases.delay, databases.pendingChanges),
+      line(8, networks.pathToInternet),
     ),
     faultRow(
       faults,

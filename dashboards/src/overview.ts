@@ -1,18 +1,22 @@
+import type { OptionalRow } from '../../src/cli/configure/overview-rows.ts';
+import * as busiest from './instances/top.ts';
 import { clusterState, stateByPart } from './kit/common-panels.ts';
 import { defineDashboard } from './kit/dashboard.ts';
-import { alertTable, type FaultScope, faultRow, worstFault } from './kit/findings.ts';
-import { line, row, top } from './kit/layout.ts';
+import { alertTable, clusterFaults, faultRow, worstFault } from './kit/findings.ts';
+import { collapsed, type Line, line, row, top } from './kit/layout.ts';
 import { linkTo } from './kit/links.ts';
 import { stat } from './kit/panels.ts';
 import { job } from './kit/shared.ts';
 import { parts, verdictOf, verdictTexts } from './kit/verdict.ts';
+import { delay } from './network/databases.ts';
+import { gatewaysByMember, portsByState } from './network/networks.ts';
+import * as bgp from './overview/bgp.ts';
 import * as ceph from './overview/ceph.ts';
 import * as hardware from './overview/hardware.ts';
-import { allMembers, busiestInstances, cpu, load, memory } from './overview/servers.ts';
+import { cpu, load, memory } from './overview/servers.ts';
 import * as services from './overview/services.ts';
 import * as traffic from './overview/traffic.ts';
-
-const faults: FaultScope = { subjects: 'the cluster' };
+import * as pools from './storage/local-pools.ts';
 
 const partStates = stat({
   title: 'Parts',
@@ -26,18 +30,26 @@ const partStates = stat({
   textSizes: { name: 13, value: 13 },
 });
 
-/** Rows that only need LXD or Incus and Ceph come first. */
+/** `configure` opens those of the configured sources. */
+const linesOfOptionalRows: Readonly<Record<OptionalRow, Line>> = {
+  Ceph: line(6, ceph.capacity('Capacity', job), ceph.latency(job), ceph.iops(job), ceph.throughput(job)),
+  OVN: line(6, gatewaysByMember(job), portsByState, delay(job)),
+  BGP: line(6, bgp.sessions, bgp.prefixesReceived, bgp.prefixesAdvertised),
+  Hardware: line(6, hardware.temperature, hardware.fans, load, hardware.power, [hardware.total, 4]),
+  Links: line(6, traffic.wan, traffic.uplink, traffic.mesh),
+  Services: line(6, services.nsd, services.unbound, services.haproxy),
+};
+
+/** The open rows only need LXD or Incus. */
 export const overview = defineDashboard({
   name: 'overview',
-  description: 'State of the cluster, load of its servers, Ceph, traffic, hardware and services.',
+  description: 'State of the cluster, its servers, storage pools and busiest instances; Ceph, OVN, BGP and more.',
   variables: [],
   rows: [
-    top(line(3, [clusterState, 3], [worstFault(faults), 8], partStates)),
-    row('Servers', line(6, cpu('CPU', allMembers), memory('RAM', allMembers), load, busiestInstances())),
-    row('Ceph', line(6, ceph.capacity('Capacity', job), ceph.iops(job), ceph.throughput(job), ceph.latency('.*'))),
-    row('Network', line(6, traffic.wan, traffic.uplink, traffic.mesh)),
-    row('Hardware', line(6, hardware.temperature, hardware.fans, hardware.power, [hardware.total, 3])),
-    row('Services', line(6, services.nsd, services.unbound, services.haproxy)),
-    faultRow(faults, line(8, alertTable(), stateByPart)),
+    top(line(3, [clusterState, 3], [worstFault, 8], partStates)),
+    row('Servers', line(7, cpu('CPU'), memory('RAM'), pools.usage('Storage pools', job))),
+    row('Instances', line(7, busiest.cpu(job), busiest.memory(job), busiest.disk(job), busiest.traffic(job))),
+    ...Object.entries(linesOfOptionalRows).map(([title, panels]) => collapsed(title, panels)),
+    faultRow(clusterFaults, line(8, alertTable(), stateByPart)),
   ],
 });

@@ -1,6 +1,6 @@
 import { upOrDown } from './kit/colors.ts';
 import { defineDashboard } from './kit/dashboard.ts';
-import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
+import { type FaultScope, faultRow, stateOf } from './kit/findings.ts';
 import { line, row, top } from './kit/layout.ts';
 import { graph, stat, timeline } from './kit/panels.ts';
 import { job, variable } from './kit/shared.ts';
@@ -77,7 +77,7 @@ export const probes = defineDashboard({
   description: 'The services as a client sees them: results, latency and certificates.',
   variables: [variable('probe', 'Probe', 'rackwatch_probe_info')],
   rows: [
-    top(line(3, [worstFault(faults), 12], passing, failing), line(7, results), line(7, latency, phases, losses)),
+    top(line(3, stateOf(faults), passing, failing), line(7, results), line(7, latency, phases, losses)),
     row('TLS', line(7, certificates)),
     faultRow(faults),
   ],

@@ -1,6 +1,6 @@
 import { transitPeers } from './kit/common-panels.ts';
 import { defineDashboard } from './kit/dashboard.ts';
-import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
+import { type FaultScope, faultRow, stateOf } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
 import { variable } from './kit/shared.ts';
 import * as failover from './routing/bfd-vrrp.ts';
@@ -16,15 +16,12 @@ export const routing = defineDashboard({
   variables: [variable('router', 'Router', 'frr_status_up')],
   rows: [
     top(
-      line(3, [worstFault(faults), 8], health.routersUnreachable, transitPeers, health.bgpSessionsDown, health.flaps),
-      line(9, [sessions.transit, 11], sessions.prefixesReceived),
+      line(3, [stateOf(faults), 4], health.routersUnreachable, transitPeers, health.bgpSessionsDown, health.flaps),
+      line(7, sessions.prefixesReceived, sessions.prefixesAdvertised),
       line(10, sessions.sessions),
     ),
-    row(
-      'Routes',
-      line(8, routes.routesByProtocol, routes.routersByPrefix),
-      line(8, [sessions.prefixesAgainstLimit, 12], routes.expectedRoutesByOrigin, routes.spareAnycastOrigins),
-    ),
+    row('History of the sessions', line(16, [sessions.allSessions, 14], sessions.transit)),
+    row('Routes', line(8, [routes.routesByProtocol, 10], [routes.routersByPrefix, 8], routes.spareAnycastOrigins)),
     faultRow(
       faults,
       line(6, routes.missingRoutes, routes.unexpectedRoutes),

@@ -1,5 +1,5 @@
 import { defineDashboard } from './kit/dashboard.ts';
-import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
+import { type FaultScope, faultRow, stateOf } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
 import { variable } from './kit/shared.ts';
 import * as delivery from './self/delivery.ts';
@@ -17,7 +17,7 @@ export const self = defineDashboard({
     top(
       line(
         3,
-        [worstFault(faults), 8],
+        [stateOf(faults), 4],
         targets.unreachableTargets,
         targets.failingCollectors,
         targets.oldestData,

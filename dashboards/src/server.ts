@@ -1,6 +1,6 @@
 import { drives, supplies, temperatures, unhealthyParts } from './hardware/tables.ts';
 import { defineDashboard } from './kit/dashboard.ts';
-import { alertTable, type FaultScope, faultRow, worstFault } from './kit/findings.ts';
+import { alertTable, type FaultScope, faultRow, stateOf } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
 import { variable } from './kit/shared.ts';
 import * as hardware from './server/hardware.ts';
@@ -18,15 +18,7 @@ export const server = defineDashboard({
   variables: [variable('member', 'Member', 'rackwatch_member_reachable', { multi: false })],
   rows: [
     top(
-      line(
-        3,
-        [worstFault(faults), 9],
-        state.reachable,
-        state.powerState,
-        state.maintenance,
-        state.lossTolerated,
-        state.uptime,
-      ),
+      line(3, stateOf(faults), state.reachable, state.powerState, state.maintenance, state.lossTolerated, state.uptime),
       line(7, usage.cpu, usage.load, usage.memory, usage.traffic),
       line(7, usage.disk, usage.temperature, usage.fans, usage.power),
     ),
@@ -34,12 +26,13 @@ export const server = defineDashboard({
     faultRow(faults, line(7, alertTable(true), unhealthyParts(selected))),
     collapsed(
       'Links, gateways and BGP sessions',
+      line(7, workload.linkTraffic),
       line(8, workload.links, [workload.gateways, 5], [workload.bgpSessions, 11]),
     ),
     collapsed(
       'File systems, RAID and clock',
       line(7, [host.fileSystems, 12], [host.softwareRaid, 6], host.zfsPools),
-      line(7, [host.clockError, 12], host.ntpSync),
+      line(7, [host.disks, 12], [host.clockError, 6], host.ntpSync),
     ),
     collapsed(
       'Power supplies, drives and sensors',

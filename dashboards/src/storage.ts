@@ -1,6 +1,6 @@
 import { cephHealth } from './kit/common-panels.ts';
 import { defineDashboard } from './kit/dashboard.ts';
-import { faultRow, worstFault } from './kit/findings.ts';
+import { type FaultScope, faultRow, stateOf } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
 import { variable } from './kit/shared.ts';
 import * as ceph from './overview/ceph.ts';
@@ -9,7 +9,9 @@ import { physicalDrives } from './storage/drives.ts';
 import * as health from './storage/health.ts';
 import * as localPools from './storage/local-pools.ts';
 import * as recovery from './storage/recovery.ts';
-import { ofClass, storageFaults } from './storage/selectors.ts';
+import { ofClass, ofPool } from './storage/selectors.ts';
+
+const faults: FaultScope = { subjects: 'storage', part: 'storage' };
 
 export const storage = defineDashboard({
   name: 'storage',
@@ -22,7 +24,7 @@ export const storage = defineDashboard({
     top(
       line(
         3,
-        [worstFault(storageFaults), 9],
+        stateOf(faults),
         { ...cephHealth('Health'), details: 'Health checks' },
         health.quorum,
         health.osdsDown,
@@ -30,11 +32,14 @@ export const storage = defineDashboard({
         capacity.rawUsed,
       ),
       line(9, [ceph.capacity('Usage by class', ofClass), 7], [capacity.usageByOsd, 10], health.osdStates),
-      line(7, [capacity.pools, 18], capacity.timeUntilFull),
+      line(7, [capacity.pools, 18], ceph.latency(ofClass)),
     ),
-    row('Storage pools of LXD or Incus', line(8, localPools.storagePools, localPools.storagePoolsOverTime)),
+    row(
+      'Storage pools of LXD or Incus',
+      line(8, localPools.storagePools, localPools.usage('Storage pools over time', ofPool)),
+    ),
     faultRow(
-      storageFaults,
+      faults,
       line(6, [health.healthChecks, 8], [health.flags, 4], health.daemonsWithSlowOperations, [
         health.slowOperations,
         4,

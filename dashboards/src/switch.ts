@@ -1,5 +1,5 @@
 import { defineDashboard } from './kit/dashboard.ts';
-import { type FaultScope, faultRow, worstFault } from './kit/findings.ts';
+import { type FaultScope, faultRow, stateOf } from './kit/findings.ts';
 import { collapsed, line, row, top } from './kit/layout.ts';
 import { variable } from './kit/shared.ts';
 import * as fibres from './switch/fibres.ts';
@@ -22,7 +22,7 @@ export const switchDashboard = defineDashboard({
     top(
       line(
         3,
-        [worstFault(faults), 8],
+        [stateOf(faults), 4],
         health.switchesUnreachable,
         health.portsDown,
         health.portsWithErrors,

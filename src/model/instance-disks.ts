@@ -8,7 +8,7 @@ import { oncePerView } from './once-per-view.ts';
 /**
  * The disk usage of all instances. File systems are exact and current, so disk devices only count if an instance
  * reports no root file system of its own: on dir and btrfs, or while it is stopped. The usage of a virtual machine
- * that runs without its agent is unknown. `checks/instances/disk-queries.ts` has the same values in PromQL.
+ * that runs without its agent is unknown.
  * Omits the disks that are attached read-only, because an instance can neither fill them nor make room on them.
  */
 export const instanceDisks = oncePerView((facts): readonly DiskFacts[] => {

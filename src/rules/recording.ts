@@ -1,9 +1,11 @@
-import { withoutAgent } from '../checks/instances/usage-queries.ts';
 import { lxdOrIncus, recorded } from '../checks/recordings.ts';
 import { cluster, promql } from '../checks/template.ts';
 import type { RecordingFile } from './files.ts';
 
-const idleMembers = promql`0 * max by (${cluster}, member) (rackwatch_member_reachable) unless on (${cluster}, member) ${withoutAgent()}`;
+/** A virtual machine has 0 processes while its agent does not answer. */
+const withoutAgent = '{__name__=~"(lxd|incus)_procs_total", type="virtual-machine"} == 0';
+
+const idleMembers = promql`0 * max by (${cluster}, member) (rackwatch_member_reachable) unless on (${cluster}, member) ${withoutAgent}`;
 
 /**
  * The groups for the dashboards, by rule file. Replicas expose the same series except for `instance`, and the maximum
@@ -52,7 +54,7 @@ export const dashboardRecordings: Readonly<Record<string, RecordingFile['groups'
           'member_project_name:cpu_seconds:rate5m',
           promql`
             max by (${cluster}, member, project, name) (rate(rackwatch_instance_cpu_seconds_total[5m]))
-            unless on (${cluster}, member, project, name) ${withoutAgent()}
+            unless on (${cluster}, member, project, name) ${withoutAgent}
           `,
           ['In cores. Absent for virtual machines without an agent.'],
         ),

@@ -8,7 +8,7 @@ import { labelsOfAlert } from '../alerts/alert-labels.ts';
 import { isRightOfSet } from '../alerts/durations.ts';
 import { readShippedRules } from '../alerts/rule-files.ts';
 import { alerts, readRules, readShipped } from '../alerts/shipped.ts';
-import { pathOf } from '../released/releases.ts';
+import { pathOf, releasesWith } from '../released/releases.ts';
 import { buildCatalogue } from '../support/catalogue.ts';
 import { seriesOf } from '../support/promql.ts';
 import { type BuiltDashboard, type BuiltPanel, built, contentPanels } from './built.ts';
@@ -89,6 +89,7 @@ const released = readRules(pathOf('31d271f', 'shipped-rules'));
 /** The panel of an alert of findings shows those, or the series that its rule in 0.6.0 has read. */
 function subjectOf(name: string, expr: string): string {
   if (/^Rackwatch(TooOld|LabelConflict)$/.test(name)) return 'instance:rackwatch_scrapes:success_ratio2m';
+  if (name === 'MemberMemoryFull') return 'rackwatch_member_memory_total_bytes';
   if (name !== 'Outage' && !faults.some((fault) => fault.name === name && hasFindings(fault))) return expr;
   return released.find(({ alert }) => alert === name)?.expr ?? 'rackwatch_finding';
 }
@@ -125,3 +126,15 @@ test.each(faults.filter(({ alert, check }) => check && !alert.thingLabels))(
     expect(part).toBe(check?.part);
   },
 );
+
+test.each(releasesWith('shipped-rules'))('the panels that the alerts of %s link to keep their ids', (release) => {
+  const panelsOf = (url = '') => built.flatMap(([, board]) => (url === `/d/${board.uid}` ? contentPanels(board) : []));
+  const withPanel = readRules(pathOf(release, 'shipped-rules')).filter(
+    ({ annotations }) => annotations?.['dashboard_panel'],
+  );
+  const broken = withPanel.filter(({ annotations = {} }) =>
+    panelsOf(annotations['dashboard_url']).every(({ id }) => String(id) !== annotations['dashboard_panel']),
+  );
+  expect(withPanel.length).toBeGreaterThan(0);
+  expect(broken.map(({ alert }) => alert)).toEqual([]);
+});

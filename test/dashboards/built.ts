@@ -18,6 +18,13 @@ export interface BuiltLink {
   readonly url: string;
 }
 
+interface HeaderLink extends BuiltLink {
+  readonly asDropdown: boolean;
+  readonly includeVars: boolean;
+  readonly tags: readonly string[];
+  readonly placement?: string;
+}
+
 interface FieldDefaults {
   readonly unit?: string;
   readonly noValue?: string;
@@ -63,7 +70,6 @@ export interface BuiltVariable {
   readonly type: string;
   readonly definition?: string;
   readonly regex?: string;
-  readonly skipUrlSync?: boolean;
   readonly current?: { readonly text: string; readonly value: string };
   readonly multi?: boolean;
   readonly includeAll?: boolean;
@@ -75,7 +81,7 @@ export interface BuiltDashboard {
   readonly title: string;
   readonly description: string;
   readonly tags: readonly string[];
-  readonly links: readonly (BuiltLink & { readonly includeVars: boolean; readonly placement?: string })[];
+  readonly links: readonly HeaderLink[];
   readonly panels: readonly BuiltPanel[];
   readonly templating: { readonly list: readonly BuiltVariable[] };
   readonly annotations: { readonly list: readonly { readonly name: string; readonly expr?: string }[] };

@@ -2,6 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { textWidth, widthsOf } from '../../dashboards/src/kit/column-widths.ts';
 import { line, pixelsOf } from '../../dashboards/src/kit/layout.ts';
 import { stat } from '../../dashboards/src/kit/panels.ts';
+import { openOverviewRows } from '../../src/cli/configure/overview-rows.ts';
+import type { Config } from '../../src/config/schema.ts';
 import { type BuiltPanel, built, contentPanels, dashboardOf, openPanels } from './built.ts';
 
 /** Grid units below the controls of a dashboard, on a screen that is 900 pixels high. */
@@ -30,7 +32,7 @@ describe.each(built)('%s', (name, dashboard) => {
       ({ id }) => id,
     );
     expect(new Set(ids).size).toBe(ids.length);
-    expect(open.length).toBeLessThanOrEqual(name === 'overview' ? 21 : 20);
+    expect(open.length).toBeLessThanOrEqual(20);
   });
 
   test('has no holes and no overlapping panels', () => {
@@ -40,7 +42,7 @@ describe.each(built)('%s', (name, dashboard) => {
 
   test('starts with the state, and has several graphs on the first screen', () => {
     const firstLine = titlesOf(open.filter(({ gridPos }) => gridPos.y === 0));
-    expect(firstLine).toContain({ fleet: 'Broken', instance: 'State' }[name] ?? 'Worst fault');
+    expect(firstLine).toContain({ ceph: 'Health', fleet: 'Broken', maintenance: 'In maintenance' }[name] ?? 'State');
     const visible = open.filter(({ gridPos }) => gridPos.y + gridPos.h <= FIRST_SCREEN + 1);
     expect(visible.filter(({ type }) => /timeseries|timeline/.test(type)).length).toBeGreaterThanOrEqual(2);
   });
@@ -58,11 +60,28 @@ describe.each(built)('%s', (name, dashboard) => {
   });
 });
 
-test('the overview shows the panels that only need LXD and Ceph before all others', () => {
-  const needsMore = ({ fieldConfig }: BuiltPanel) =>
-    /needs (?!LXD|the source ceph)/.test(fieldConfig?.defaults.noValue ?? '');
+test('the open panels of the overview fill the first screen, and need nothing but LXD or Incus', () => {
   const panels = openPanels(dashboardOf('overview'));
-  expect(titlesOf(panels.filter((panel) => needsMore(panel) && panel.gridPos.y < FIRST_SCREEN - 1))).toEqual([]);
+  expect(titlesOf(panels.filter(({ fieldConfig }) => fieldConfig?.defaults.noValue?.includes('needs')))).toEqual([]);
+  expect(Math.max(...panels.map(({ gridPos }) => gridPos.y + gridPos.h))).toBe(FIRST_SCREEN);
+});
+
+test.each([
+  [{ lxd: { links: [] } }, []],
+  [{ incus: { links: [{ device: 'eth0', role: 'wan' }] }, node: {} }, ['Hardware', 'Links']],
+  [{ lxd: {}, ovn: {}, haproxy: {} }, ['OVN', 'Services']],
+  [
+    { ceph: {}, ovn: {}, frr: {}, bmc: {}, switch: {}, nsd: {} },
+    ['Ceph', 'OVN', 'BGP', 'Hardware', 'Links', 'Services'],
+  ],
+])('with the sources %j, `configure` opens the rows %j of the overview', (sources, rows) => {
+  const shipped = dashboardOf('overview');
+  const panels = openOverviewRows(shipped.panels, sources as Config['sources']) as readonly BuiltPanel[];
+  const openRows = panels.filter((panel) => panel.type === 'row' && panel.panels?.length === 0);
+  expect(titlesOf(openRows)).toEqual(['Servers', 'Instances', ...rows]);
+  expect(titlesOf(contentPanels({ ...shipped, panels }))).toEqual(titlesOf(contentPanels(shipped)));
+  expect(misusedCells(panels)).toEqual([]);
+  for (const row of panels) if (row.panels?.length) expect(misusedCells([row, ...row.panels])).toEqual([]);
 });
 
 test('a line that leaves a hole is rejected', () => {

@@ -25,10 +25,7 @@ const variableOf = ({ templating }: BuiltDashboard, name: string) =>
 /** Variables that select exactly one server or instance. */
 const namingVariables = ({ templating }: BuiltDashboard): readonly string[] =>
   templating.list
-    .filter(
-      ({ includeAll, name, skipUrlSync, type }) =>
-        type === 'query' && !includeAll && !skipUrlSync && name !== 'cluster',
-    )
+    .filter(({ includeAll, name, type }) => type === 'query' && !includeAll && name !== 'cluster')
     .map(({ name }) => name);
 
 describe.each(built)('%s', (name, dashboard) => {
@@ -38,14 +35,22 @@ describe.each(built)('%s', (name, dashboard) => {
     .map(({ url }) => url)
     .filter((url) => url.startsWith('/d/'));
 
-  test('has a visible menu with the other dashboards', () => {
-    const others = built.filter(([other]) => other !== name && other !== 'instance').map(([, { uid }]) => uid);
-    expect(dashboard.links.map(({ url }) => readLink(url).target.uid).toSorted()).toEqual(others.toSorted());
-    expect(dashboard.links.filter(({ includeVars, placement }) => includeVars || placement)).toEqual([]);
+  const buttons = dashboard.links.filter(({ asDropdown }) => !asDropdown);
+
+  test('has eight buttons, and one dropdown with all other dashboards', () => {
+    const [dropdown, ...others] = dashboard.links.filter(({ asDropdown }) => asDropdown);
+    const inDropdown = built.filter(([, { tags }]) => dropdown?.tags.every((tag) => tags.includes(tag)));
+    expect([buttons.length, others.length]).toEqual([8, 0]);
+    const targets = [...buttons.map(({ url }) => readLink(url).target), ...inDropdown.map(([, target]) => target)];
+    expect(targets.map(({ uid }) => uid).toSorted()).toEqual(built.map(([, { uid }]) => uid).toSorted());
+    expect(dashboard.links.filter(({ placement }) => placement)).toEqual([]);
+    // The dropdown passes all variables, and so their value "All".
+    expect([dropdown?.includeVars, ...buttons.filter(({ includeVars }) => includeVars)]).toEqual([name !== 'fleet']);
+    expect(inDropdown.flatMap(([, target]) => namingVariables(target))).toEqual([]);
   });
 
   test('links keep the data source, set existing variables, and pass "All" only to variables that have it', () => {
-    for (const url of [...panelUrls, ...dashboard.links.map((link) => link.url)]) {
+    for (const url of [...panelUrls, ...buttons.map((link) => link.url)]) {
       const { given, kept, target } = readLink(url);
       expect(kept, url).toContain('datasource');
       for (const variable of [...given, ...kept]) expect(variableOf(target, variable), url).toBeDefined();

@@ -5,7 +5,9 @@ import { parser } from '@prometheus-io/lezer-promql';
 import { describe, expect, test } from 'vitest';
 import { dashboards } from '../../dashboards/src/index.ts';
 import { datasource } from '../../dashboards/src/kit/query.ts';
+import { isQuickRate } from '../../dashboards/src/kit/rate-window.ts';
 import { sources } from '../../src/sources/index.ts';
+import { isRightOfSet } from '../alerts/durations.ts';
 import { readShippedRules } from '../alerts/rule-files.ts';
 import { alerts, readShipped } from '../alerts/shipped.ts';
 import { buildCatalogue } from '../support/catalogue.ts';
@@ -65,6 +67,20 @@ test('no function removes names that distinguish series of LXD and Incus', () =>
   expect([...new Set(calls.map(([, name]) => name))]).toEqual(['last_over_time']);
 });
 
+/** Graphs that combine two directions or two systems, or that filter the native metrics. */
+const longGraphs = [
+  ...['Top instances by disk', 'Top instances by traffic', 'Disk I/O by project', 'File systems'],
+  ...['OOM kills and crashes', 'WAN', 'Busiest links', 'Gateway moves', 'Successful scrapes', 'Lost frames'],
+];
+
+test('the query of a graph has at most 460 characters, unless it is a known exception', () => {
+  const titles = built
+    .flatMap(([, dashboard]) => targetsOf(dashboard))
+    .filter(({ expr, range }) => range && expr.length > 460)
+    .map(({ panel }) => panel.title);
+  expect(new Set(titles)).toEqual(new Set(longGraphs));
+});
+
 test('alerts link to existing dashboards and variables', () => {
   for (const { alert, annotations } of alerts) {
     const link = annotations['dashboard_url'] ?? '';
@@ -77,9 +93,7 @@ test('alerts link to existing dashboards and variables', () => {
 test('links set every variable', () => {
   const linkedVariables =
     /match "\^\(([\w|]+)\)\$" \.Name/.exec(readShipped('templates/links.tmpl'))?.[1]?.split('|') ?? [];
-  const variables = built.flatMap(([, { templating }]) =>
-    templating.list.filter(({ skipUrlSync, type }) => type === 'query' && !skipUrlSync),
-  );
+  const variables = built.flatMap(([, { templating }]) => templating.list.filter(({ type }) => type === 'query'));
   const names = new Set(variables.map(({ name }) => name).filter((name) => name !== 'job'));
   // No alert has this label.
   names.delete('probe');
@@ -108,7 +122,7 @@ describe.each(built)('%s', (_, dashboard) => {
 
   test('has a description, a tag, and a selectable data source that starts with the default one', () => {
     expect(dashboard.description).toMatch(/.{20,}[.?]$/);
-    expect(dashboard.tags).toEqual(['rackwatch']);
+    expect(dashboard.tags).toContain('rackwatch');
     expect(list[0]?.current).toEqual({ text: 'default', value: 'default' });
     expect(list.slice(0, 3).map(({ name, type }) => [name, type])).toEqual([
       ['datasource', 'datasource'],
@@ -133,7 +147,7 @@ describe.each(built)('%s', (_, dashboard) => {
 
   test('takes the values of variables from series that its panels show', () => {
     for (const { definition = '' } of list.filter(
-      ({ name, type }) => type === 'query' && !['cluster', 'job', 'recorded'].includes(name),
+      ({ name, type }) => type === 'query' && !['cluster', 'job'].includes(name),
     )) {
       const { label, series } = readLabelValues(definition);
       const { labels, problems } = labelsOf(substitute(series, anyValues(dashboard)), catalogue);
@@ -169,8 +183,7 @@ describe.each(built)('%s', (_, dashboard) => {
   test.each(targets.map((target) => [`${target.panel.title} ${target.refId}`, target] as const))(
     '%s has valid queries',
     (_title, target) => {
-      // No series has the label `recorded`, on purpose.
-      const expression = substitute(target.expr.replaceAll(', recorded=~"$recorded"', ''), anyValues(dashboard));
+      const expression = substitute(target.expr, anyValues(dashboard));
       const { labels, problems } = labelsOf(expression, catalogue);
       expect(problems).toEqual([]);
       const legend = [...(target.legendFormat ?? '').matchAll(/\{\{(\w+)\}\}/g)].map(([, label]) => label ?? '');
@@ -180,7 +193,8 @@ describe.each(built)('%s', (_, dashboard) => {
       expect([target.range ?? false, target.instant ?? false].filter(Boolean)).toHaveLength(1);
       expect(unfilteredSelectorsIn(target.expr)).toEqual([]);
       // Panels over a long range must not skip samples between two points, unless they show the value of a recording.
-      if (target.range) expect(fixedRatesIn(target.expr).filter((rate) => !recordedRates.has(rate))).toEqual([]);
+      if (target.range && !isQuickRate(target.expr))
+        expect(fixedRatesIn(target.expr).filter((rate) => !recordedRates.has(rate))).toEqual([]);
     },
   );
 });
@@ -240,8 +254,8 @@ function misusedRatesIn(expression: string): string[] {
   const problems: string[] = [];
   parser.parse(expression).iterate({
     enter: ({ from, name, node, to }) => {
-      // This counter also shows which hosts have a node_exporter.
-      if (name !== 'VectorSelector' || /cpu="0", mode="idle"/.test(expression.slice(from, to))) return;
+      // After `and` or `unless`, only the presence of a series matters.
+      if (name !== 'VectorSelector' || isRightOfSet(node)) return;
       const metrics = seriesOf(node, (part) => expression.slice(part.from, part.to));
       const isCounter = metrics.some(
         (metric) =>
@@ -263,6 +277,7 @@ const gauges = new Set([
   'lxd_procs_total',
   'incus_procs_total',
   'frr_bgp_peer_prefixes_received_count_total',
+  'frr_bgp_peer_prefixes_advertised_count_total',
   'frr_route_total',
   'frr_route_rib_count',
 ]);

@@ -17,7 +17,7 @@ const pool: Filesystem = ['/', '', 'btrfs', 1024, 32];
 const [half, full] = [32, 60].map((usage) => ({ usage, total: 64 })) as [DiskCase['disk'], DiskCase['disk']];
 const type = 'virtual-machine';
 
-/** By the name of the instance. Pages, the check and the dashboards are tested with the same cases. */
+/** By the name of the instance. Pages and the check are tested with the same cases. */
 export const diskCases = Object.entries<DiskCase>({
   'btrfs-lxd': { filesystems: [pool], disk: half, shown: [32, 64] },
   'btrfs-incus': { disk: full, shown: [60, 64], isFull: true },

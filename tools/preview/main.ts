@@ -3,6 +3,9 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { dashboards } from '../../dashboards/src/index.ts';
+import { type GridItem, openOverviewRows } from '../../src/cli/configure/overview-rows.ts';
+import type { Config } from '../../src/config/schema.ts';
+import { sources } from '../../src/sources/index.ts';
 import { requireIsolation } from '../../test/support/labs/isolation.ts';
 import { type History, openHistory } from './history.ts';
 import { type Options, readOptions, usage } from './options.ts';
@@ -12,7 +15,7 @@ const folder = fileURLToPath(new URL('.', import.meta.url));
 const log = (line: string) => process.stdout.write(`${line}\n`);
 
 async function main(options: Options): Promise<void> {
-  const selectedDashboards = selectDashboards(options.only);
+  const selectedDashboards = selectDashboards(options);
   const chromium = findChromium();
   const history = await historyOf(options);
   try {
@@ -40,8 +43,16 @@ async function historyOf(options: Options): Promise<History> {
   return openHistory(temporary, options, log);
 }
 
-function selectDashboards(names: readonly string[]): readonly (readonly [name: string, dashboard: object])[] {
-  const all = Object.entries(dashboards);
+/** The overview as `configure` writes it for these sources, or for all. */
+function overviewFor(names: readonly string[]): object {
+  const configured = names.length > 0 ? names : sources.map(({ name }) => name);
+  const settings = Object.fromEntries(configured.map((name) => [name, {}])) as Config['sources'];
+  return { ...dashboards.overview, panels: openOverviewRows(dashboards.overview.panels as GridItem[], settings) };
+}
+
+function selectDashboards(options: Options): readonly (readonly [name: string, dashboard: object])[] {
+  const names = options.only;
+  const all = Object.entries({ ...dashboards, overview: overviewFor(options.sources) });
   const unknown = names.filter((name) => !(name in dashboards));
   if (unknown.length > 0) throw new Error(`no dashboard ${unknown.join(', ')}: ${Object.keys(dashboards).join(', ')}`);
   return names.length === 0 ? all : all.filter(([name]) => names.includes(name));

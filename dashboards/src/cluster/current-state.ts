@@ -1,6 +1,6 @@
 import { dashForZero, texts, upOrDown } from '../kit/colors.ts';
 import { orNoRow } from '../kit/query.ts';
-import { temperaturesOf } from '../kit/sensors.ts';
+import { serverPowerOf, temperaturesOf } from '../kit/sensors.ts';
 import { isAnswering, maintenanceTexts, memberColumn, ofMembers } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 
@@ -19,7 +19,7 @@ export const members = table({
     `max by (member) (rackwatch_member_maintenance{${ofMembers}})`,
     `max by (member) (rackwatch_member_reachable{${ofMembers}})`,
     `max by (member) ({__name__=~"(lxd|incus)_cluster_member_load_average", ${ofMembers}, window="5m"})`,
-    `max by (member) (bmc_power_consumption_watts{${ofMembers}})`,
+    serverPowerOf(ofMembers),
     `max by (member) (${temperaturesOf(ofMembers)})`,
     `max by (member, status) ({__name__=~"(lxd|incus)_cluster_member_status", ${ofMembers}} == 1)`,
     `max by (member) (rackwatch_member_healed{${ofMembers}} + rackwatch_member_healed_while_powered{${ofMembers}})`,

@@ -1,4 +1,5 @@
 import { outageText, texts } from '../kit/colors.ts';
+import { componentColumn } from '../kit/components.ts';
 import { job, memberColumn, memberOrNone, ofMembers, toleranceSteps } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 
@@ -19,9 +20,9 @@ export const redundancy = table({
   ],
   columns: [
     { field: 'Value #A', title: 'Spares', thresholds: toleranceSteps, mappings: outageText },
-    { field: 'component', title: 'Component', width: 130 },
+    componentColumn,
     memberColumn,
-    { field: 'name', title: 'Name', width: 200 },
+    { field: 'name', title: 'Name', width: 170 },
     { field: 'Value #B', title: 'Working' },
     { field: 'Value #C', title: 'Expected' },
     { field: 'Value #D', title: 'Needed' },

@@ -1,6 +1,6 @@
 import { graph, stat } from '../kit/panels.ts';
 import { highestSeries } from '../kit/query.ts';
-import { fanSpeedsOf, needsFans, peakTemperaturesOf, temperaturesOf } from '../kit/sensors.ts';
+import { fanRatiosOf, fanSpeedsOf, needsFans, peakTemperaturesOf, temperaturesOf } from '../kit/sensors.ts';
 import { ofMembers } from '../kit/shared.ts';
 
 export const hottestSensor = stat({
@@ -37,20 +37,16 @@ export const inletTemperature = graph({
   fromZero: false,
 });
 
-export const fanSpeedInPercent = graph({
-  title: 'Fan speed in percent',
-  needs: 'a BMC that reports percent',
-  description: 'Speed of each fan, for BMCs that do not report revolutions per minute.',
-  queries: { '{{member}} {{sensor}}': `max by (member, sensor) (bmc_fan_speed_ratio{${ofMembers}})` },
-  unit: 'percentunit',
-});
-
 export const fans = graph({
   title: 'Fans',
   needs: needsFans,
   description:
     'Speed of each fan. A fan at 0 has failed, was removed, or is stopped while the server is cool. Without a BMC, the line of a stopped fan ends.',
-  queries: { '{{member}} {{sensor}}': `max by (member, sensor) (${fanSpeedsOf(ofMembers)})` },
+  queries: {
+    '{{member}} {{sensor}}': `max by (member, sensor) (${fanSpeedsOf(ofMembers)})`,
+    '{{member}} {{sensor}} (%)': `max by (member, sensor) (${fanRatiosOf(ofMembers)})`,
+  },
+  styles: { '{{member}} {{sensor}} (%)': { unit: 'percentunit' } },
   unit: 'rotrpm',
   table: true,
 });

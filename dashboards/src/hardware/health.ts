@@ -50,8 +50,8 @@ export const chassisFaults = stat({
 
 export const sensorsBeyondLimits = faultyThings({
   title: 'Sensors beyond their limits',
-  description: 'Sensors that the BMC reports as warning, critical or nonrecoverable.',
-  faulty: `bmc_sensor_state{${ofMembers}, state=~"warning|critical|nonrecoverable"} == 1`,
+  description: 'Sensors that the BMC reports as noncritical, critical or nonrecoverable.',
+  faulty: `bmc_sensor_state{${ofMembers}, state=~"noncritical|critical|nonrecoverable"} == 1`,
   known: isSelectedAnswering,
   columns: [{ field: 'sensor', title: 'Sensor' }, memberColumn, { field: 'state', title: 'State' }],
 });

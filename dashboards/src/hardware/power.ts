@@ -1,21 +1,24 @@
 import { texts } from '../kit/colors.ts';
 import { graph, stat, timeline } from '../kit/panels.ts';
+import { needsPower, serverPowerOf } from '../kit/sensors.ts';
 import { memberColumn, ofMembers } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 import { energyPerDay } from '../overview/hardware.ts';
 import { perSensor } from './tables.ts';
+
 export const total = stat({
   title: 'Power',
   description: 'Power consumption of all servers whose BMC measures it.',
-  queries: { power: `sum(max by (member) (bmc_power_consumption_watts{${ofMembers}}))` },
+  queries: { power: `sum(${serverPowerOf(ofMembers)})` },
   unit: 'watt',
 });
 
 export const powerByServer = graph({
   title: 'Power by server',
   description: 'Power consumption of each server, as reported by its BMC.',
-  queries: { '{{member}}': `max by (member) (bmc_power_consumption_watts{${ofMembers}})` },
+  queries: { '{{member}}': serverPowerOf(ofMembers) },
   unit: 'watt',
+  needs: needsPower,
 });
 
 export const powerState = timeline({

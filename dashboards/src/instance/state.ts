@@ -1,15 +1,10 @@
-import { cpuUsed, diskUsed, isDown, memoryUsed } from '../instances/selectors.ts';
-import { badAbove0, steps, texts, upOrDown, yesIsBad } from '../kit/colors.ts';
+import { isDown } from '../instances/selectors.ts';
+import { badAbove0, texts, upOrDown, yesIsBad } from '../kit/colors.ts';
 import { stat } from '../kit/panels.ts';
 import { job, memberColumn, runningTexts } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
+import * as usage from '../kit/usage.ts';
 import { selected } from './selectors.ts';
-
-const usageRatio = {
-  unit: 'percentunit',
-  decimals: 0,
-  thresholds: steps([0, 'good'], [0.85, 'warning'], [0.95, 'bad']),
-};
 
 export const state = stat({
   title: 'State',
@@ -26,26 +21,32 @@ export const expected = stat({
   mappings: texts({ value: 0, text: '✓ as expected', color: 'good' }, { value: 1, text: '✗ should run', color: 'bad' }),
 });
 
+export const lastStart = stat({
+  title: 'Last start',
+  description: 'When the instance was last started.',
+  queries: { start: `1000 * max({__name__=~"(lxd|incus)_instance_last_used_timestamp_seconds", ${selected}})` },
+  unit: 'dateTimeFromNow',
+});
+
 export const cpu = stat({
   title: 'CPU cores',
-  description: 'CPU usage in cores. A virtual machine needs its agent.',
-  queries: { '{{name}}': cpuUsed(selected, '$__rate_interval') },
+  description: 'CPU usage in cores in the last five minutes. A virtual machine needs its agent.',
+  queries: { '{{name}}': usage.recentCores(selected) },
   decimals: 2,
 });
 
 export const memory = stat({
   title: 'Memory',
-  description:
-    'Share of memory in use without caches. At the limit, the kernel kills processes. A virtual machine needs its agent.',
-  queries: { '{{name}}': memoryUsed(selected) },
-  ...usageRatio,
+  description: 'Memory in use, without caches. A virtual machine needs its agent.',
+  queries: { '{{name}}': usage.byInstance(usage.memoryUsed(selected)) },
+  unit: 'bytes',
 });
 
-export const fullestDisk = stat({
-  title: 'Fullest disk',
-  description: 'Usage of the fullest file system or disk quota of the instance.',
-  queries: { '{{name}}': diskUsed(selected) },
-  ...usageRatio,
+export const rootDisk = stat({
+  title: 'Root disk',
+  description: 'Used space of the root disk. On dir and btrfs, it is only known with a quota.',
+  queries: { '{{name}}': usage.byInstance(usage.rootUsed(selected)) },
+  unit: 'bytes',
 });
 
 export const processes = stat({

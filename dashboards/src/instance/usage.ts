@@ -1,34 +1,34 @@
-import { disksUsed } from '../../../src/checks/instances/disk-queries.ts';
-import { busyCores, recentKills, usedMemory, withoutAgent } from '../../../src/checks/instances/usage-queries.ts';
-import { cpuLimit } from '../instances/selectors.ts';
+import { recentKills } from '../instances/selectors.ts';
 import { upOrDown } from '../kit/colors.ts';
 import { graph, timeline } from '../kit/panels.ts';
-import { lxdOrIncus } from '../kit/shared.ts';
+import { quickRateOfOne } from '../kit/rate-window.ts';
 import { limitStyle } from '../kit/styles.ts';
+import * as usage from '../kit/usage.ts';
 import { selected } from './selectors.ts';
 
-const rateOf = (metric: string) => lxdOrIncus('rate', metric, `${selected}, device!="lo"`, '$__rate_interval');
-const perDevice = (metric: string) => `max by (device) (${rateOf(metric)})`;
+const rateOf = (counter: typeof usage.cpuTime): string => usage.perInstance(quickRateOfOne(counter(selected)));
+
+/** Without an agent, the native series of a virtual machine describe QEMU, and rackwatch has no used memory. */
+const nativeMemory = (field: string): string =>
+  `max({__name__=~"(lxd|incus)_memory_${field}_bytes", ${selected}}) and on() ${usage.memoryUsed(selected)}`;
 
 export const cpu = graph({
   title: 'CPU',
   styles: { limit: limitStyle },
-  description: 'CPU usage in cores by mode, and the limit. A virtual machine needs its agent.',
-  queries: {
-    '{{mode}}': `sum by (mode) (max by (cpu, mode) ${busyCores('$__rate_interval', selected)})`,
-    limit: `max${cpuLimit(selected)}`,
-  },
+  description: 'CPU usage in cores, and the limit if the instance has one. A virtual machine needs its agent.',
+  queries: { 'in use': rateOf(usage.cpuTime), limit: `max(${usage.cpuLimit(selected)})` },
 });
 
 export const memory = graph({
   title: 'Memory usage',
   styles: { limit: limitStyle },
   description:
-    'Used memory, caches and limit. Caches are freed when memory is needed. A virtual machine needs its agent.',
+    'Used memory, caches, swap, and the limit if the instance has one. Caches are freed when memory is needed. A virtual machine needs its agent.',
   queries: {
-    'in use': `max(${usedMemory(selected)})`,
-    cached: `max({__name__=~"(lxd|incus)_memory_Cached_bytes", ${selected}} unless ${withoutAgent(selected)})`,
-    limit: `max({__name__=~"(lxd|incus)_memory_MemTotal_bytes", ${selected}})`,
+    'in use': `max(${usage.memoryUsed(selected)})`,
+    cached: nativeMemory('Cached'),
+    limit: `max(${usage.memoryLimit(selected)})`,
+    swap: nativeMemory('Swap'),
   },
   unit: 'bytes',
 });
@@ -39,7 +39,7 @@ export const oomKills = graph({
   description:
     'Processes per hour that the kernel killed at the memory limit, and whether the instance stopped unexpectedly.',
   queries: {
-    'OOM kills': `max${recentKills('1h', selected)}`,
+    'OOM kills': `max${recentKills(selected)}`,
     'stopped unexpectedly': `max(rackwatch_instance_ended_by_itself{${selected}})`,
   },
   count: true,
@@ -74,53 +74,30 @@ export const operationsInCeph = graph({
   needs: 'its pool in rbd_stats_pools of Ceph',
 });
 
-export const fileSystems = graph({
-  title: 'File systems',
-  needs: 'a file system of its own or a disk quota',
-  description:
-    'Usage of each file system of the instance. On dir and btrfs, and while it is stopped, usage of each disk quota.',
-  queries: {
-    // A disk without a mount point gets the name of its device.
-    '{{mountpoint}}': `max by (mountpoint) (label_replace(label_join(${disksUsed(selected)}, "disk", ":", "mountpoint", "device"), "mountpoint", "$1", "disk", ":(.*)"))`,
-  },
-  unit: 'percentunit',
-  max: 1,
-});
-
 export const read = graph({
   title: 'Disk read',
-  description: 'Bytes read from each device.',
-  queries: { '{{device}}': perDevice('disk_read_bytes_total') },
+  description: 'Bytes per second that the instance reads. Containers on ZFS do not report them.',
+  queries: { read: rateOf(usage.read) },
   unit: 'Bps',
 });
 
 export const written = graph({
   title: 'Disk written',
-  description: 'Bytes written to each device.',
-  queries: { '{{device}}': perDevice('disk_written_bytes_total') },
+  description: 'Bytes per second that the instance writes. Containers on ZFS do not report them.',
+  queries: { written: rateOf(usage.written) },
   unit: 'Bps',
 });
 
 export const received = graph({
   title: 'Received',
-  description: 'Received traffic by device.',
-  queries: { '{{device}}': `8 * ${perDevice('network_receive_bytes_total')}` },
+  description: 'Received traffic, without that of bridges and tunnels inside the instance.',
+  queries: { received: `8 * ${rateOf(usage.received)}` },
   unit: 'bps',
 });
 
 export const sent = graph({
   title: 'Sent',
-  description: 'Sent traffic by device.',
-  queries: { '{{device}}': `8 * ${perDevice('network_transmit_bytes_total')}` },
+  description: 'Sent traffic, without that of bridges and tunnels inside the instance.',
+  queries: { sent: `8 * ${rateOf(usage.sent)}` },
   unit: 'bps',
-});
-
-export const lost = graph({
-  title: 'Packet loss',
-  description: 'Dropped packets and errors per second. The normal value is 0.',
-  queries: {
-    'received on {{device}}': `max by (device) (${rateOf('network_receive_drop_total')} + ${rateOf('network_receive_errs_total')})`,
-    'sent on {{device}}': `max by (device) (${rateOf('network_transmit_drop_total')} + ${rateOf('network_transmit_errs_total')})`,
-  },
-  unit: 'pps',
 });

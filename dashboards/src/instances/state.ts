@@ -1,21 +1,11 @@
-import { recentKills } from '../../../src/checks/instances/usage-queries.ts';
 import { badAbove0, steps, warningAbove0 } from '../kit/colors.ts';
 import { faultyThings } from '../kit/faulty-things.ts';
 import { stat } from '../kit/panels.ts';
 import { orNoRow, orZero } from '../kit/query.ts';
 import { instanceColumn, isAnswering, memberColumn, projectColumn, runningTexts } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
-import {
-  cpuUsed,
-  diskUsed,
-  isDown,
-  memoryUsed,
-  ofProject,
-  ofSelectedMembers,
-  portsDown,
-  selected,
-  traffic,
-} from './selectors.ts';
+import * as usage from '../kit/usage.ts';
+import { isDown, ofProject, ofSelectedMembers, portsDown, recentKills, selected } from './selectors.ts';
 
 export const down = stat({
   title: 'Down',
@@ -55,7 +45,7 @@ export const oomKills = stat({
   title: 'OOM kills',
   description: 'Processes that the kernel killed in the last hour because an instance reached its memory limit.',
   queries: {
-    processes: orZero(`sum(max by (project, name, member) ${recentKills('1h', selected)})`, isAnswering('lxd|incus')),
+    processes: orZero(`sum(max by (project, name, member) ${recentKills(selected)})`, isAnswering('lxd|incus')),
   },
   decimals: 0,
   thresholds: warningAbove0,
@@ -96,16 +86,18 @@ export const stoppedUnexpectedly = table({
 export const allInstances = table({
   title: 'All instances',
   description:
-    'State and resource usage of all instances. Memory and disk are relative to their limits. The busiest instances come first.',
+    'State and resource usage of all instances. CPU and traffic are the mean of five minutes. The busiest instances come first.',
   queries: [
     `max by (project, name, member, kind) ({__name__=~"(lxd|incus)_instance_info", ${selected}})`,
     ofSelectedMembers(
       `max by (project, name) ({__name__=~"(lxd|incus)_instance_state", ${ofProject}, state="running"})`,
     ),
-    cpuUsed(selected, '5m'),
-    memoryUsed(selected),
-    ofSelectedMembers(diskUsed(ofProject)),
-    traffic(selected, '5m'),
+    usage.recentCores(selected),
+    usage.shareOfMemoryLimit(selected),
+    usage.shareOfRootDisk(selected),
+    usage.recentBits(selected),
+    usage.byInstance(usage.memoryUsed(selected)),
+    usage.byInstance(usage.rootUsed(selected)),
   ],
   columns: [
     projectColumn,
@@ -114,8 +106,10 @@ export const allInstances = table({
     memberColumn,
     { field: 'kind', title: 'Kind', width: 130 },
     { field: 'Value #C', title: 'CPU cores', decimals: 2 },
-    { field: 'Value #D', title: 'Memory', ...usageRatio },
-    { field: 'Value #E', title: 'Fullest disk', ...usageRatio },
+    { field: 'Value #G', title: 'Memory', unit: 'bytes', decimals: 1 },
+    { field: 'Value #D', title: 'Of its limit', ...usageRatio },
+    { field: 'Value #H', title: 'Root disk', unit: 'bytes', decimals: 1 },
+    { field: 'Value #E', title: 'Of its size', ...usageRatio },
     { field: 'Value #F', title: 'Traffic', unit: 'bps', decimals: 1 },
   ],
   sortBy: { title: 'CPU cores', descending: true },

@@ -1,4 +1,3 @@
-import type { Builder } from '@grafana/grafana-foundation-sdk/cog';
 import {
   AnnotationQueryBuilder,
   ConstantVariableBuilder,
@@ -8,16 +7,13 @@ import {
   DatasourceVariableBuilder,
   QueryVariableBuilder,
   TextBoxVariableBuilder,
-  VariableHide,
-  type VariableModel,
   VariableRefresh,
   VariableSort,
 } from '@grafana/grafana-foundation-sdk/dashboard';
 import { panelsOf } from './grid.ts';
 import type { Row } from './layout.ts';
-import { type DashboardName, menuOf, titles } from './links.ts';
+import { type DashboardName, menuOf, tagsOf, titles } from './links.ts';
 import { datasource, firingAlerts, ofCluster, withClusterName } from './query.ts';
-import { recordedQuery } from './recordings.ts';
 import { job, type Variable } from './shared.ts';
 
 interface DashboardOptions {
@@ -36,19 +32,21 @@ interface DashboardOptions {
 /** Default base URL of the runbooks in dashboards. Alertmanager has its own setting in `links.tmpl`. */
 const RUNBOOKS = 'https://git.example.net/rackwatch/alerts';
 
+/** In a longer range, a point of a graph covers more than a minute, and a burst loses its height. */
+const DEFAULT_START = 'now-1h';
+
 /** Without this value, Grafana selects the first data source in the alphabet. */
 const DEFAULT_DATASOURCE = { text: 'default', value: 'default' };
 
 export function defineDashboard(options: DashboardOptions): Dashboard {
-  const { allClusters = false, description, from = 'now-6h', inputs = [], name, rows, variables } = options;
+  const { allClusters = false, description, from = DEFAULT_START, inputs = [], name, rows, variables } = options;
   const variableNames = ['datasource', 'cluster', 'job', ...[...variables, ...inputs].map((variable) => variable.name)];
   const panels = panelsOf({ name, rows, variables: variableNames });
   const hasRunbooks = JSON.stringify(panels).includes('${runbooks}');
-  const readsRecordings = JSON.stringify(panels).includes('$recorded');
   const builder = new DashboardBuilder(`rackwatch / ${titles[name]}`)
     .uid(`rackwatch-${name}`)
     .description(description)
-    .tags(['rackwatch'])
+    .tags(tagsOf(name))
     .editable()
     .tooltip(DashboardCursorSync.Crosshair)
     .time({ from, to: 'now' })
@@ -62,7 +60,6 @@ export function defineDashboard(options: DashboardOptions): Dashboard {
       ...inputs.map(({ label, name: inputName, value }) =>
         new TextBoxVariableBuilder(inputName).label(label).defaultValue(value).current({ text: value, value }),
       ),
-      ...(readsRecordings ? [recordedVariable()] : []),
       ...(hasRunbooks ? [new ConstantVariableBuilder('runbooks').label('Runbooks').value(RUNBOOKS)] : []),
     ])
     .annotations(annotations());
@@ -95,18 +92,6 @@ function jobVariable(allClusters: boolean): QueryVariableBuilder {
   const values = `label_values({__name__=~"rackwatch_(build_info|target_up)", ${ofCluster}}, job)`;
   const variable = createVariable({ name: 'job', label: 'Job', values, multi: false });
   return allClusters ? allowAll(variable) : allowSeveral(variable);
-}
-
-/** See `recordedOrComputed`. It depends on the time range, so links must not carry it. */
-function recordedVariable(): Builder<VariableModel> {
-  const variable = createVariable({
-    name: 'recorded',
-    label: 'Recorded',
-    values: `query_result(${recordedQuery})`,
-    regex: '/recorded="([^"]+)"/',
-    multi: false,
-  }).hide(VariableHide.HideVariable);
-  return { build: () => ({ ...variable.build(), skipUrlSync: true }) };
 }
 
 function createVariable({ label, multi, name, regex, values }: Variable): QueryVariableBuilder {

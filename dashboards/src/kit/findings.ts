@@ -6,6 +6,7 @@ import { firingAlerts, orNoRow } from './query.ts';
 import { ALERTS_NOTE, hasRules } from './recordings.ts';
 import { alertColumn, job, memberColumn, memberOrNone } from './shared.ts';
 import { table } from './table.ts';
+import { verdictTexts } from './verdict.ts';
 
 export const FAULTS_TITLE = 'Faults';
 
@@ -31,7 +32,7 @@ export interface FaultScope {
   readonly part?: string;
   /**
    * For a dashboard about one source: the tile shows the checks whose names match `pattern`, whatever their part, and
-   * "No faults" only while `isRead` has a result.
+   * "OK" only while `isRead` has a result.
    */
   readonly checks?: { readonly pattern: string; readonly isRead: string };
   /** Whether the variable `member` selects any number of members, or exactly one. */
@@ -117,6 +118,9 @@ const looks = [
 /** Larger than any time in milliseconds, so that one number can hold both a rank and a time. */
 const RANK_STEP = '1e13';
 
+/** Follows the values of `verdictTexts`. */
+const ACCEPTED = 4;
+
 const withMark = (expr: string, mark: string): string => `label_replace(${expr}, "mark", "${mark}", "", "")`;
 
 /** The first card in the web UI that has one of these findings. If replicas disagree, the worst state wins. */
@@ -140,25 +144,40 @@ function worstFinding(selector: string): string {
   return `label_join(${worst}, "title", ": ", "name", "check")`;
 }
 
-/** A tile with the title and start of the worst incident that affects the scope. */
-export function worstFault(scope: FaultScope): PanelDefinition {
-  const selector = selectorOf(scope, ofChecks(scope) ?? ofPart(scope));
-  const named = `label_join(${firstIncident(selector)} or on() ${worstFinding(selector)}, "fault", " ", "mark", "title")`;
-  // Faults outside the scope can be the reason for another state than ok.
+/** The value 0 while the absence of faults is known. Faults outside the scope can be the reason for another state than ok. */
+function withoutFault(scope: FaultScope): string {
   const isKnown = verdictOfScope(scope, 'ok|degraded|broken');
-  const withoutFault = `0 * max(${scope.checks ? `${isKnown} and on() ${scope.checks.isRead}` : isKnown})`;
+  return `0 * max(${scope.checks ? `${isKnown} and on() ${scope.checks.isRead}` : isKnown})`;
+}
+
+export const clusterFaults: FaultScope = { subjects: 'the cluster' };
+
+const namedFault = `label_join(${firstIncident(job)} or on() ${worstFinding(job)}, "fault", " ", "mark", "title")`;
+
+export const worstFault = stat({
+  title: 'Worst fault',
+  description: 'Title and start of the most severe incident, as in the web UI. Click it to see all faults.',
+  details: FAULTS_TITLE,
+  queries: { '{{fault}}': `${namedFault} or on() label_replace(${withoutFault(clusterFaults)}, "fault", " ", "", "")` },
+  unit: 'dateTimeFromNow',
+  mappings: texts({ value: 0, text: '✓ No faults', color: 'good' }),
+  styles: Object.fromEntries(looks.map(({ color, mark }) => [`/^${mark.replace('?', '[?]')}.*/`, { color }])),
+  showNames: true,
+  textSizes: { name: 14, value: 16 },
+});
+
+/** A tile with the worst state of any finding in the scope. */
+export function stateOf(scope: FaultScope): PanelDefinition {
+  const selector = selectorOf(scope, ofChecks(scope) ?? ofPart(scope));
+  const ranked = Object.entries({ broken: 3, degraded: 1, unknown: 2, accepted: ACCEPTED }).map(
+    ([state, value]) => `${value} * max(rackwatch_finding{${selector}, state="${state}"})`,
+  );
   return stat({
-    title: 'Worst fault',
-    description: `Title and start of the most severe incident that affects ${scope.subjects}, as in the web UI. Click it to see all faults.`,
+    title: 'State',
+    description: `Worst state of ${scope.subjects}. Click it to see the faults.`,
     details: FAULTS_TITLE,
-    queries: {
-      '{{fault}}': `${named} or on() label_replace(${withoutFault}, "fault", " ", "", "")`,
-    },
-    unit: 'dateTimeFromNow',
-    mappings: texts({ value: 0, text: '✓ No faults', color: 'good' }),
-    styles: Object.fromEntries(looks.map(({ color, mark }) => [`/^${mark.replace('?', '[?]')}.*/`, { color }])),
-    showNames: true,
-    textSizes: { name: 14, value: 16 },
+    queries: { state: [...ranked, withoutFault(scope)].join(' or ') },
+    mappings: [...verdictTexts, ...texts({ value: ACCEPTED, text: 'Accepted fault', color: 'unknown' })],
   });
 }
 

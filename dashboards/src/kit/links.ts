@@ -1,24 +1,29 @@
 import { type DashboardLink, DashboardLinkType, type Panel } from '@grafana/grafana-foundation-sdk/dashboard';
 
-/** Titles in the order of the menu. The UID of a dashboard is `rackwatch-<name>`. */
-export const titles = {
+/** Dashboards with a button in the header, in this order. */
+const inHeader = {
   overview: 'Overview',
-  cluster: 'Cluster',
-  server: 'Server',
-  hardware: 'Hardware',
   instances: 'Instances',
   instance: 'Instance',
-  storage: 'Storage',
+  server: 'Servers',
+  hardware: 'Hardware',
+  storage: 'Ceph and pools',
+  network: 'OVN and links',
+  routing: 'BGP',
+} as const;
+
+/** The UID of a dashboard is `rackwatch-<name>`. */
+export const titles = {
+  ...inHeader,
   ceph: 'Ceph I/O',
-  network: 'Network',
-  switch: 'Switch',
-  routing: 'Routing',
+  cluster: 'Cluster',
   dns: 'DNS',
-  haproxy: 'HAProxy',
-  probes: 'Probes',
-  maintenance: 'Maintenance',
   fleet: 'Fleet',
+  haproxy: 'HAProxy',
+  maintenance: 'Maintenance',
+  probes: 'Probes',
   self: 'Exporter',
+  switch: 'Switch',
 } as const;
 export type DashboardName = keyof typeof titles;
 
@@ -45,25 +50,35 @@ export const linkToPanel = (
   variables: readonly string[],
 ): Link => ({ title, url: urlOf(dashboard, [`viewPanel=${id}`, ...keep(variables), '${__url_time_range}']) });
 
+/** Grafana fills a dropdown with the dashboards that have a tag. */
+const DROPDOWN_TAG = 'rackwatch-more';
+
+export const tagsOf = (name: DashboardName): string[] => ['rackwatch', ...(name in inHeader ? [] : [DROPDOWN_TAG])];
+
+const plainLink = { icon: '', tooltip: '', tags: [], asDropdown: false, targetBlank: false, includeVars: false };
+
 /**
- * A button for each other dashboard, except Instance, which needs a name. Grafana's own list of dashboards passes all variables or none, and the value "All"
- * of `member` would leave the dashboard of one server empty. For the same reason, Fleet does not pass `cluster`.
+ * The buttons and the dropdown of the header. A dropdown passes all variables or none, and the value "All" would leave a
+ * dashboard empty that shows exactly one server, instance or cluster. Those for a server and an instance are therefore
+ * buttons, and Fleet does not pass `cluster`.
  */
-export const menuOf = (current: DashboardName): DashboardLink[] =>
-  (Object.keys(titles) as DashboardName[])
-    .filter((name) => name !== current && name !== 'instance')
-    .map((name) => ({
-      title: titles[name],
-      type: DashboardLinkType.Link,
-      url: urlOf(name, keep(['datasource', ...([current, name].includes('fleet') ? [] : ['cluster']), 'job'])),
-      icon: '',
-      tooltip: '',
-      tags: [],
-      asDropdown: false,
-      targetBlank: false,
-      includeVars: false,
-      keepTime: true,
-    }));
+export function menuOf(current: DashboardName): DashboardLink[] {
+  const isFleet = current === 'fleet';
+  const kept = keep(['datasource', ...(isFleet ? [] : ['cluster']), 'job']);
+  const buttons = (Object.keys(inHeader) as DashboardName[]).map((name) => ({
+    title: titles[name],
+    type: DashboardLinkType.Link,
+    url: urlOf(name, kept),
+  }));
+  const dropdown = {
+    title: 'More',
+    type: DashboardLinkType.Dashboards,
+    tags: [DROPDOWN_TAG],
+    asDropdown: true,
+    includeVars: !isFleet,
+  };
+  return [...buttons, dropdown].map((link) => ({ ...plainLink, ...link, keepTime: true }));
+}
 
 /** A series links to the dashboard of the first entry whose labels are all in its legend. */
 const dashboardsByLabels: readonly (readonly [labels: readonly string[], dashboard: DashboardName])[] = [

@@ -27,36 +27,21 @@ export const orNone = (expr: string, condition: string, ...labels: readonly stri
 });
 
 /**
- * Selects the series with the highest values at any time of the range, and shows them for the whole range; `topk` alone
- * would select different series at each step. `maximum` is a query for the maximum of each series over the range.
+ * Selects the series that rank highest in the time range, and shows them for the whole range; `topk` alone would select
+ * different series at each step. `rank` has one value for each series, such as its maximum in the range.
  */
-export const highestSeries = (count: number, expr: string, labels: string, maximum: string): string =>
-  `${expr} and on(${labels}) topk(${count}, max by (${labels}) (${maximum}))`;
+export const highestSeries = (count: number, expr: string, labels: string, rank: string): string =>
+  `${expr} and on(${labels}) topk(${count}, max by (${labels}) (${rank}))`;
+
+/** Applies a function to the whole time range of a selector. Prometheus evaluates it once, not at each step. */
+export const overRange = (rangeFunction: string, selector: string): string =>
+  `${rangeFunction}(${selector}[$__range] @ end())`;
 
 /**
- * Returns `preferred` if it has a sample anywhere in the time range, and otherwise `fallback`. With `or` alone, a graph
- * would jump between two different measurements. `selector` is the series on which `preferred` is based.
+ * The step is fixed, so that the result does not depend on the width of the panel.
+ * @param expr in parentheses
  */
-export const preferring = (preferred: string, selector: string, fallback: string, labels = ''): string =>
-  `(${preferred} or ${fallback} unless on(${labels}) ${lastInRange(selector)})`;
-
-/** @param series a selector, or an expression in parentheses */
-export const lastInRange = (series: string): string =>
-  series.startsWith('(') ? overRange('last', series) : `last_over_time(${series}[$__range] @ end())`;
-
-/** Evaluates all selectors at the end of the time range. Each must have braces. */
-const atEnd = (expr: string): string => expr.replaceAll(/\}(\[\w+\])?/g, '$& @ end()');
-
-/** A series that began after the last step of a subquery has no sample in it, so its current value is used. */
-const orCurrent = (summary: string, expr: string): string => `(${summary} or ${atEnd(expr)})`;
-
-/** Summarizes an expression in parentheses over the time range, at the steps of the graph. */
-export const overRange = (summary: 'last' | 'max' | 'sum', expr: string): string =>
-  orCurrent(`${summary}_over_time(${expr}[\${__range}:$__interval] @ end())`, expr);
-
-/** The step is fixed, so that the result does not depend on the width of the panel. */
-export const percentile95 = (expr: string): string =>
-  orCurrent(`quantile_over_time(0.95, ${expr}[\${__range}:1m] @ end())`, expr);
+export const percentile95 = (expr: string): string => `quantile_over_time(0.95, ${expr}[\${__range}:1m] @ end())`;
 
 export const refIdOf = (index: number): string => String.fromCharCode(65 + index);
 

@@ -27,24 +27,6 @@ const joinMatchers = (...matchers: readonly string[]): string => matchers.filter
 export const computed = (name: string, matchers = ''): string =>
   withMatcher(expand(name), (metric) => joinMatchers(metric.startsWith('node_') ? ofCluster : job, matchers));
 
-/**
- * Like `computed`, for the recordings of lxd.yml that read every instance. Prometheus evaluates both sides of `or`, so
- * the variable `recorded` switches the expensive side off: no series has that label, so "yes" selects nothing.
- * `1 *` removes the name, or a function over a range would see the two sides as duplicates.
- */
-export const recordedOrComputed = (name: string, matchers = ''): string =>
-  `(1 * ${name}{${joinMatchers(ofCluster, matchers)}} or ${computed(name, joinMatchers(matchers, 'recorded=~"$recorded"'))})`;
-
-const recordedWithin = (window: string): string =>
-  `last_over_time(member:instances_memory_used:bytes{${ofCluster}}[${window}])`;
-const answering = (offset = '') => `rackwatch_member_reachable{${job}}${offset} == 1`;
-/** It allows for the delay of the rules after the first scrape, and after a failed one. */
-const unrecorded = `${answering()} and ${answering(' offset 2m')} unless on(cluster) ${recordedWithin('5m')}`;
-const isRecorded = `group(${recordedWithin('$__range')}) unless on() last_over_time((${unrecorded})[\${__range}:2m])`;
-
-/** For the variable `recorded`: "yes" if the rules were loaded during the whole time range, and otherwise ".*". */
-export const recordedQuery = `label_replace(${isRecorded}, "recorded", "yes", "", "") or on() label_replace(vector(1), "recorded", ".*", "", "")`;
-
 /** A condition for `orZero` and `orNoRow`: it has a result while Prometheus evaluates rackwatch.yml, even if rackwatch is down. */
 export const hasRules = `instance:rackwatch_scrapes:success_ratio2m{${ofCluster}}`;
 

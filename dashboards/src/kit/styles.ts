@@ -4,6 +4,8 @@ import { type Queries, refIdOf } from './query.ts';
 
 /** Differences of some series from the others of their panel. */
 export interface Style {
+  /** Replaces the legend. */
+  readonly name?: string;
   /** A colour name of Grafana, or a colour of CSS. */
   readonly color?: string;
   /** For limits and other references. */
@@ -31,9 +33,10 @@ export function overridesOf(queries: Queries, styles: Styles = {}) {
     if (!(key in queries)) throw new Error(`a style for the missing query "${key}"`);
     return { id: 'byFrameRefID', options: refIdOf(Object.keys(queries).indexOf(key)) };
   };
-  return Object.entries(styles).map(([key, { below, color, dashed, links, mappings, unit }]) => ({
+  return Object.entries(styles).map(([key, { below, color, dashed, links, mappings, name, unit }]) => ({
     matcher: matcherOf(key),
     properties: toProperties([
+      ['displayName', name],
       ['color', color && { mode: 'fixed', fixedColor: color }],
       ['custom.lineStyle', dashed && { fill: 'dash', dash: [6, 6] }],
       ['custom.lineWidth', dashed && 1],

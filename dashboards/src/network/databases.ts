@@ -1,4 +1,5 @@
 import { steps, texts, upOrDown, yesIsGood } from '../kit/colors.ts';
+import type { PanelDefinition } from '../kit/definition.ts';
 import { graph, timeline } from '../kit/panels.ts';
 import { job, ofMembers } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
@@ -44,16 +45,19 @@ export const raftUnappliedEntries = graph({
   needs: 'control sockets of OVN',
 });
 
-export const delay = graph({
-  title: 'Delay of northd and chassis',
-  description: 'Time until northd and each chassis have applied the latest change.',
-  queries: {
-    '{{member}}': `max by (member) (ovn_chassis_delay_seconds{${ofMembers}})`,
-    northd: `max(ovn_northd_delay_seconds{${job}})`,
-  },
-  lines: true,
-  unit: 's',
-});
+export const delay = (matchers: string): PanelDefinition =>
+  graph({
+    title: 'Delay of northd and chassis',
+    description: 'Time until northd and each chassis have applied the latest change.',
+    next: 'network',
+    queries: {
+      '{{member}}': `max by (member) (ovn_chassis_delay_seconds{${matchers}})`,
+      northd: `max(ovn_northd_delay_seconds{${job}})`,
+    },
+    lines: true,
+    unit: 's',
+    needs: 'the source ovn',
+  });
 
 export const pendingChanges = graph({
   title: 'Pending changes',

@@ -1,14 +1,13 @@
 import { steps, upOrDown } from '../kit/colors.ts';
 import { graph } from '../kit/panels.ts';
-import { highestSeries, overRange, percentile95 } from '../kit/query.ts';
+import { percentile95 } from '../kit/query.ts';
 import { computed } from '../kit/recordings.ts';
 import { job, memberColumn, ofMembers } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 import { portsByRole } from '../switch/selectors.ts';
 
 const usageSteps = steps([0, 'good'], [0.7, 'warning'], [0.9, 'bad']);
-const ofLinks = computed('member_device:link_utilization:ratio5m', 'member=~"$member"');
-const utilization = `max by (member, device, role) ${ofLinks}`;
+const utilization = `max by (member, device, role) ${computed('member_device:link_utilization:ratio5m', 'member=~"$member"')}`;
 const received = computed('role:link_receive_bytes:rate5m');
 const sent = computed('role:link_transmit_bytes:rate5m');
 
@@ -39,7 +38,7 @@ export const sentByRole = graph({
 export const percentile = table({
   title: '95th percentile',
   description: '95th percentile of the traffic in the selected time range, which providers use for billing.',
-  queries: [`8 * max by (role) ${percentile95(received)}`, `8 * max by (role) ${percentile95(sent)}`],
+  queries: [`8 * max by (role) (${percentile95(received)})`, `8 * max by (role) (${percentile95(sent)})`],
   columns: [
     { field: 'role', title: 'Role' },
     { field: 'Value #A', title: 'Received', unit: 'bps', decimals: 1 },
@@ -75,9 +74,9 @@ export const linksByMember = table({
 
 export const busiestLinks = graph({
   title: 'Busiest links',
-  description: 'Usage of the busier direction, for the five links with the highest peak in the time range.',
+  description: 'Usage of the busier direction, for the five busiest links at each time.',
   queries: {
-    '{{member}} {{device}}': highestSeries(5, utilization, 'member, device, role', overRange('max', ofLinks)),
+    '{{member}} {{device}}': `topk(5, ${utilization})`,
   },
   lines: true,
   unit: 'percentunit',

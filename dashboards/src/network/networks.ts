@@ -1,4 +1,5 @@
-import { badAbove0, texts, warningAbove0, yesIsGood } from '../kit/colors.ts';
+import { badAbove0, colors, texts, warningAbove0, yesIsGood } from '../kit/colors.ts';
+import type { PanelDefinition } from '../kit/definition.ts';
 import { graph } from '../kit/panels.ts';
 import { orNone, orNoRow } from '../kit/query.ts';
 import { isAnswering, job, projectColumn } from '../kit/shared.ts';
@@ -56,14 +57,25 @@ export const pathToInternet = table({
   sortBy: { title: 'Works', descending: false },
 });
 
-export const gatewaysByMember = graph({
-  title: 'Gateways by member',
-  description: 'Number of gateways on each member. Changes show failovers and failbacks.',
-  queries: {
-    '{{member}}': `sum by (member) (max by (network, chassis, member) (ovn_gateway_active{${ofNetwork}}))`,
-  },
-  stacked: true,
+export const gatewaysByMember = (matchers: string): PanelDefinition =>
+  graph({
+    title: 'Gateways by member',
+    description: 'Number of gateways on each member. Changes show failovers and failbacks.',
+    next: 'network',
+    queries: { '{{member}}': `sum by (member) (max by (network, chassis, member) (ovn_gateway_active{${matchers}}))` },
+    stacked: true,
+    count: true,
+    needs: 'the source ovn',
+  });
+
+export const portsByState = graph({
+  title: 'Ports of instances',
+  description: 'Number of OVN ports that are up and down. Ports of stopped instances are down.',
+  next: 'network',
+  queries: { '{{state}}': `sum by (state) (max by (network, state) (ovn_network_ports{${job}}))` },
+  styles: { '/^up$/': { color: colors.good }, '/^down$/': { color: colors.warning } },
   count: true,
+  needs: 'the source ovn',
 });
 
 export const gatewayMoves = graph({

@@ -1,9 +1,6 @@
 import { accents } from '../kit/colors.ts';
 import type { PanelDefinition } from '../kit/definition.ts';
 import { graph } from '../kit/panels.ts';
-import { preferring } from '../kit/query.ts';
-import { computed } from '../kit/recordings.ts';
-import { job } from '../kit/shared.ts';
 import type { Styles } from '../kit/styles.ts';
 import { classUsage, FULL, NEARFULL, usedSteps } from '../storage/selectors.ts';
 
@@ -54,22 +51,18 @@ export const throughput = (pools: string): PanelDefinition =>
     unit: 'Bps',
   });
 
-/** @param classes regular expression */
+/** @param classes label matchers */
 export function latency(classes: string): PanelDefinition {
-  const ofClasses = `device_class=~"${classes}"`;
-  const mean = computed('device_class:rackwatch_ceph_osd_operation_latency_seconds:mean5m', ofClasses);
-  const commit = `avg by (device_class) (max by (osd, device_class) (rackwatch_ceph_osd_commit_latency_seconds{${job}, ${ofClasses}}))`;
+  const operations = (part: 'sum' | 'count') => `rackwatch_ceph_osd_operation_latency_seconds_${part}{${classes}}`;
+  const sumOf = (part: 'sum' | 'count') => `sum by (device_class, operation) (rate(${operations(part)}[5m]))`;
   return graph({
     title: 'Latency',
     description:
       'Mean duration of operations by device class, including the time in the queue. Without the performance counters of the OSDs, their commit latency.',
     next: 'ceph',
     queries: {
-      '{{device_class}} {{operation}}': preferring(
-        `max by (device_class, operation) (${mean})`,
-        mean,
-        `label_replace(${commit}, "operation", "commit", "", "")`,
-      ),
+      '{{device_class}} {{operation}}': `${sumOf('sum')} / (${sumOf('count')} > 0)`,
+      '{{device_class}} commit': `avg by (device_class) (rackwatch_ceph_osd_commit_latency_seconds{${classes}}) unless on() ${operations('count')}`,
     },
     styles: { ...classColors, '/.* read$/': { dashed: true } },
     unit: 's',

@@ -1,13 +1,20 @@
 import { graph, stat } from '../kit/panels.ts';
-import { fanSpeedsOf, needsFans, needsTemperatures, temperaturesOf } from '../kit/sensors.ts';
+import {
+  fanRatiosOf,
+  fanSpeedsOf,
+  needsFans,
+  needsPower,
+  needsTemperatures,
+  serverPowerOf,
+  temperaturesOf,
+} from '../kit/sensors.ts';
 import { job } from '../kit/shared.ts';
-import { perMember } from './servers.ts';
 
 export const temperature = graph({
   title: 'Temperature',
   description: 'Hottest sensor of each server. Without a BMC, that is the hottest CPU or drive.',
   next: 'hardware',
-  queries: { '{{member}}': perMember(`max by (member) (${temperaturesOf(job)})`) },
+  queries: { '{{member}}': `max by (member) (${temperaturesOf(job)})` },
   unit: 'celsius',
   fromZero: false,
   needs: needsTemperatures,
@@ -18,7 +25,11 @@ export const fans = graph({
   description:
     'Mean speed of the fans of each server. With a BMC, a fan that stops lowers it. Without one, only turning fans count.',
   next: 'hardware',
-  queries: { '{{member}}': perMember(`avg by (member) (max by (member, sensor) (${fanSpeedsOf(job)}))`) },
+  queries: {
+    '{{member}}': `avg by (member) (${fanSpeedsOf(job)})`,
+    '{{member}} (%)': `avg by (member) (${fanRatiosOf(job)})`,
+  },
+  styles: { '{{member}} (%)': { unit: 'percentunit' } },
   unit: 'rotrpm',
   needs: needsFans,
 });
@@ -27,20 +38,20 @@ export const power = graph({
   title: 'Power',
   description: 'Power consumption of each server.',
   next: 'hardware',
-  queries: { '{{member}}': perMember(`max by (member) (bmc_power_consumption_watts{${job}})`) },
+  queries: { '{{member}}': serverPowerOf(job) },
   unit: 'watt',
-  needs: 'the source bmc',
+  needs: needsPower,
 });
 
 /** Kilowatt-hours in a day at the mean power of the time range. */
 export const energyPerDay = (matchers: string): string =>
-  `sum(max by (member) (avg_over_time(bmc_power_consumption_watts{${matchers}}[$__range]))) * 24 / 1000`;
+  `sum(avg_over_time((${serverPowerOf(matchers)})[\${__range}:1m])) * 24 / 1000`;
 
 export const total = stat({
   title: 'All servers',
   description: 'Current power of all servers whose BMC measures it, and energy per day at the mean of the time range.',
   next: 'hardware',
-  queries: { now: `sum(max by (member) (bmc_power_consumption_watts{${job}}))`, 'per day': energyPerDay(job) },
+  queries: { now: `sum(${serverPowerOf(job)})`, 'per day': energyPerDay(job) },
   unit: 'watt',
   styles: { 'per day': { unit: 'kwatth' } },
   showNames: true,

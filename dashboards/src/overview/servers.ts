@@ -1,109 +1,63 @@
 import type { PanelDefinition } from '../kit/definition.ts';
 import { graph } from '../kit/panels.ts';
-import { highestSeries, lastInRange, ofCluster, overRange, preferring } from '../kit/query.ts';
-import { computed, recordedOrComputed } from '../kit/recordings.ts';
-import { job, ofMembers } from '../kit/shared.ts';
+import { ofCluster } from '../kit/query.ts';
+import { quickRate } from '../kit/rate-window.ts';
+import { job } from '../kit/shared.ts';
+import { memoryUsed } from '../kit/usage.ts';
 
-/** Selects members in series of rackwatch (`scraped`), and in recordings (`matchers`, without the cluster and job). */
-export interface Members {
-  readonly scraped: string;
-  readonly matchers: string;
-}
+/* `members` is a matcher for the label `member`. */
 
-export const allMembers: Members = { scraped: job, matchers: '' };
-export const selectedMembers: Members = { scraped: ofMembers, matchers: 'member=~"$member"' };
+const selectorOf = (members: string | undefined): string => (members ? `${job}, ${members}` : job);
 
-/** One series for each host whose CPU time Prometheus has. @param matchers select members */
-export const hostsWithCpu = (matchers: string): string =>
-  `node_cpu_seconds_total{${ofCluster}, ${matchers || 'member!=""'}, cpu="0", mode="idle"}`;
+/** The CPU usage of hosts whose node_exporter only Prometheus reads. */
+export const cpuOfNodeJob = (members?: string): string =>
+  `avg by (member) (sum without (mode) (rate(node_cpu_seconds_total{${ofCluster}, ${members ?? 'member!=""'}, mode!~"idle|iowait"}[5m]))) unless on(member) rackwatch_member_cpu_seconds_total{${job}, scope="host"}`;
 
-const listOf = ({ scraped }: Members): string => `group by (member) (rackwatch_member_reachable{${scraped}})`;
-
-/**
- * Returns a series for each member and no others, so that a server has the same colour in every panel: Grafana assigns
- * colours by position. A member without a value has NaN, which is not drawn. If none has a value, the result is empty.
- * @param hasAny a cheaper query that has a result whenever `expr` has one
- */
-export const perMember = (expr: string, members = allMembers, hasAny = expr): string =>
-  `(${expr} and on(member) ${listOf(members)} or ${listOf(members)} * NaN and on() ${hasAny})`;
-
-/** Marks values that only include the instances of a server. Legends show the label `scope`. */
-export const asInstancesOnly = (expr: string): string => `label_replace(${expr}, "scope", "(instances)", "", "")`;
-
-const memberMetric = (family: string, matchers: string): string =>
-  `max by (member) ({__name__=~"(lxd|incus)_cluster_member_${family}", ${matchers}})`;
-
-/**
- * The value of each host or, for a host that has none in the time range, the marked sum of its instances.
- * @param hosts has a series for each host with a value
- */
-function hostOrInstances(host: string, instances: string, members: Members, hosts = host): string {
-  const byMember = (selector: string): string => `max by (member) (${selector})`;
-  const hasAny = `(${hosts} or ${memberMetric('cpus', members.scraped)})`;
-  const used = perMember(preferring(byMember(host), hosts, byMember(instances), 'member'), members, hasAny);
-  const scopes = `${asInstancesOnly(`${listOf(members)} unless on(member) ${lastInRange(hosts)}`)} or on(member) ${listOf(members)}`;
-  return `${used} * on(member) group_left(scope) (${scopes})`;
-}
-
-export const cpu = (title: string, members: Members): PanelDefinition =>
-  graph({
-    title,
-    description:
-      'CPU usage of each host, from node_exporter or IncusOS. “(instances)” marks a host without them: its line is the sum of its instances, and lacks daemons, and virtual machines without an agent.',
-    queries: {
-      '{{member}} {{scope}}': hostOrInstances(
-        computed('member:node_cpu_used:ratio5m', members.matchers),
-        recordedOrComputed('member:instances_cpu_used:ratio5m', members.matchers),
-        members,
-        hostsWithCpu(members.matchers),
-      ),
-    },
-    unit: 'percentunit',
-  });
-
-/** The total to which `member:memory_used:bytes` refers. That of a standalone server includes what the kernel reserves. */
-export const totalMemory = (labels: string, matchers: string): string =>
-  `(max by (${labels}) (rackwatch_member_memory_total_bytes{${matchers}}) or max by (${labels}) ({__name__=~"(lxd|incus)_cluster_member_memory_total_bytes", ${matchers}}))`;
-
-export function memory(title: string, members: Members): PanelDefinition {
-  const used = hostOrInstances(
-    computed('member:memory_used:bytes', members.matchers),
-    recordedOrComputed('member:instances_memory_used:bytes', members.matchers),
-    members,
-  );
-  const total = perMember(totalMemory('member', members.scraped), members);
+export function cpu(title: string, members?: string): PanelDefinition {
+  const cores = quickRate(`rackwatch_member_cpu_seconds_total{${selectorOf(members)}}`);
   return graph({
     title,
     description:
-      'Used memory of each host without caches, as a share of its total. The cache of ZFS counts unless node_exporter reports it. “(instances)” marks a host that does not report it: its line is the sum of its instances, except virtual machines without an agent.',
-    queries: { '{{member}} {{scope}}': `${used} / on(member) group_left() ${total}` },
+      'CPU usage of each host, from node_exporter or IncusOS. Without them, the sum of its instances, which lacks daemons, and virtual machines without an agent.',
+    queries: {
+      '{{member}} ({{scope}})': `max by (member, scope) ((${cores}) / ignoring(scope) group_left() rackwatch_member_cpus{${job}})`,
+      '{{member}} (host)': cpuOfNodeJob(members),
+    },
+    unit: 'percentunit',
+  });
+}
+
+/** The used memory of each host, or its upper bound. A host has at most one of them. */
+export const hostMemory = (matchers: string): string =>
+  `{__name__=~"rackwatch_member_memory_(used|used_upper_bound)_bytes", ${matchers}}`;
+
+export const totalMemory = (matchers: string): string => `rackwatch_member_memory_total_bytes{${matchers}}`;
+
+export const MEMORY_NOTE =
+  'The cache of ZFS counts unless rackwatch reads node_exporter. “(instances)” marks a host that does not report its usage: the line is the sum of its instances, except virtual machines without an agent.';
+
+export function memory(title: string, members?: string): PanelDefinition {
+  const total = totalMemory(selectorOf(members));
+  const ofInstances = `sum without (project, name) (${memoryUsed(job)})`;
+  return graph({
+    title,
+    description: `Used memory of each host without caches, as a share of its total. ${MEMORY_NOTE}`,
+    queries: {
+      '{{member}}': `max by (member) (${hostMemory(job)} / ${total})`,
+      '{{member}} (instances)': `max by (member) (${ofInstances} / ${total}) unless on(member) ${hostMemory(job)}`,
+    },
     unit: 'percentunit',
     max: 1,
   });
 }
 
+export const needsLoad = 'LXD or Incus to report the load';
+
 export const load = graph({
   title: 'Load',
   description: 'Load average of each host over five minutes. Processes wait if it exceeds the number of CPUs.',
-  queries: { '{{member}}': perMember(memberMetric('load_average', `${job}, window="5m"`)) },
-  needs: 'LXD or Incus to report the load',
+  queries: {
+    '{{member}}': `max by (member) ({__name__=~"(lxd|incus)_cluster_member_load_average", ${job}, window="5m"})`,
+  },
+  needs: needsLoad,
 });
-
-/** @param matchers select instances by project and member, without the cluster and job */
-export function busiestInstances(matchers = ''): PanelDefinition {
-  const cores = recordedOrComputed('member_project_name:cpu_seconds:rate5m', matchers);
-  return graph({
-    title: 'Top instances by CPU',
-    description: 'CPU usage in cores of the five instances that used the most CPU time in the time range.',
-    next: 'instances',
-    queries: {
-      '{{project}}/{{name}}': highestSeries(
-        5,
-        `sum by (project, name) (${cores})`,
-        'project, name',
-        overRange('sum', cores),
-      ),
-    },
-    lines: true,
-  });
-}

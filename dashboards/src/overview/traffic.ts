@@ -1,7 +1,7 @@
 import { accents } from '../kit/colors.ts';
 import type { PanelDefinition } from '../kit/definition.ts';
 import { graph } from '../kit/panels.ts';
-import { percentile95, preferring } from '../kit/query.ts';
+import { overRange, percentile95 } from '../kit/query.ts';
 import { computed } from '../kit/recordings.ts';
 import { job } from '../kit/shared.ts';
 
@@ -11,8 +11,11 @@ const atMembers = (direction: Direction, role: string): string =>
   computed(`role:link_${direction}_bytes:rate5m`, `role="${role}"`);
 
 const wanPorts = `switch_port_info{${job}, role="wan"}`;
+const portCounters = { receive: 'ifHCInOctets', transmit: 'ifHCOutOctets' };
+
+/** With the window of the recordings `role:switch_*_bytes:rate8m`. */
 const atSwitch = (direction: Direction): string =>
-  `(${computed(`role:switch_${direction}_bytes:rate8m`)} and on(role) ${wanPorts})`;
+  `(sum(max by (switch, ifName) (rate(${portCounters[direction]}{${job}}[8m15s]) and on(switch, ifName) ${wanPorts})))`;
 
 const bits = (series: string): string => `8 * max(${series})`;
 const percentile = (series: string): string => bits(percentile95(series));
@@ -43,10 +46,12 @@ const trafficGraph = (
     needs: `links with the role ${title.toLowerCase()}`,
   });
 
+/** While a switch is silent, the line has a gap instead of jumping to the other measurement. */
 export const wan = trafficGraph(
   'WAN',
   'Traffic at the switch ports with the role wan, which the provider counts. Without them, traffic of the links of the members with this role.',
-  (direction, show) => preferring(show(atSwitch(direction)), wanPorts, show(atMembers(direction, 'wan'))),
+  (direction, show) =>
+    `${show(atSwitch(direction))} or ${show(atMembers(direction, 'wan'))} unless on() ${overRange('last_over_time', wanPorts)}`,
 );
 
 export const uplink = trafficGraph(

@@ -45,14 +45,6 @@ export const routersByPrefix = table({
   sortBy: { title: 'Routers' },
 });
 
-export const expectedRoutesByOrigin = bars({
-  title: 'Expected routes by origin',
-  description: 'Number of expected routes of networks, instances, forwards and load balancers.',
-  queries: {
-    '{{origin}}': `count by (origin) (max by (prefix, nexthop, origin) (rackwatch_route_expected{${job}}))`,
-  },
-});
-
 export const spareAnycastOrigins = bars({
   title: 'Spare anycast origins',
   description:

@@ -1,6 +1,6 @@
 import { badAbove0, steps, upOrDown } from '../kit/colors.ts';
 import { faultyThings } from '../kit/faulty-things.ts';
-import { bars, graph, timeline } from '../kit/panels.ts';
+import { graph, timeline } from '../kit/panels.ts';
 import { orNone } from '../kit/query.ts';
 import { isAnswering, routerColumn } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
@@ -40,6 +40,14 @@ export const sessions = table({
   sortBy: { title: 'Session' },
 });
 
+export const allSessions = timeline({
+  title: 'Sessions over time',
+  description: 'Whether each BGP session is established. A gap means that its router did not answer.',
+  queries: { '{{router}} {{peer}}': established },
+  mappings: upOrDown,
+  needs: 'the source frr',
+});
+
 export const transit = timeline({
   title: 'Transit',
   description: 'State of sessions with providers over time.',
@@ -72,17 +80,13 @@ export const prefixesReceived = graph({
   table: true,
 });
 
-export const prefixesAgainstLimit = bars({
-  title: 'Prefixes against the limit',
-  needs: 'peers with maximum-prefix',
-  description: 'The ten sessions closest to their `maximum-prefix`, at which FRR closes the session.',
+export const prefixesAdvertised = graph({
+  title: 'Prefixes advertised',
+  description: 'Prefixes that were advertised to each peer. A decrease can make addresses unreachable from outside.',
   queries: {
-    '{{router}} {{peer}} {{afi}}': `topk(10, ${perFamily('frr_bgp_peer_prefixes_received_count_total')} / (${perFamily('frr_bgp_peer_prefix_limit')} > 0))`,
+    '{{router}} {{peer}} {{afi}}': `max by (router, peer, afi) (frr_bgp_peer_prefixes_advertised_count_total{${selected}, safi="unicast"})`,
   },
-  unit: 'percentunit',
-  decimals: 1,
-  max: 1,
-  thresholds: steps([0, 'good'], [0.75, 'warning'], [0.9, 'bad']),
+  table: true,
 });
 
 export const sessionsShutDown = faultyThings({

@@ -19,6 +19,18 @@ export const fileSystems = graph({
   needs: 'node_exporter with the label member',
 });
 
+/** Devices such as LVM volumes, arrays and RBD images would count the same bytes again. node_exporter omits partitions. */
+const diskRate = (direction: 'read' | 'written'): string =>
+  `sum(max by (device) (rate(node_disk_${direction}_bytes_total{${host}, device=~"(sd|vd|xvd|nvme).+"}[$__rate_interval])))`;
+
+export const disks = graph({
+  title: 'Disks of the host',
+  description: 'Bytes per second of the physical disks, from node_exporter or IncusOS.',
+  queries: { read: diskRate('read'), written: diskRate('written') },
+  unit: 'Bps',
+  needs: 'node_exporter with the label member',
+});
+
 export const softwareRaid = table({
   title: 'Software RAID',
   needs: 'an array and node_exporter',

@@ -1,8 +1,10 @@
-import { cpuUsed, isDown, memoryUsed, traffic } from '../instances/selectors.ts';
+import { isDown } from '../instances/selectors.ts';
 import { steps, texts, upOrDown, yesIsGood } from '../kit/colors.ts';
+import { graph } from '../kit/panels.ts';
 import { orNoRow } from '../kit/query.ts';
-import { instanceColumn, isAnswering, job, projectColumn, routerColumn } from '../kit/shared.ts';
+import { instanceColumn, isAnswering, job, lxdOrIncus, projectColumn, routerColumn } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
+import { byInstance, memoryUsed, recentBits, recentCores } from '../kit/usage.ts';
 import { selected } from './selectors.ts';
 
 const usageRatio = {
@@ -17,9 +19,9 @@ export const instances = table({
   queries: [
     `max by (project, name) ({__name__=~"(lxd|incus)_instance_info", ${selected}})`,
     `max by (project, name) (${isDown(selected)})`,
-    cpuUsed(selected, '5m'),
-    memoryUsed(selected),
-    traffic(selected, '5m'),
+    recentCores(selected),
+    byInstance(memoryUsed(selected)),
+    recentBits(selected),
   ],
   columns: [
     projectColumn,
@@ -30,7 +32,7 @@ export const instances = table({
       mappings: texts({ value: 0, text: '✓ as expected', color: 'good' }, { value: 1, text: '✗ down', color: 'bad' }),
     },
     { field: 'Value #C', title: 'CPU cores', decimals: 2 },
-    { field: 'Value #D', title: 'Memory', unit: 'percentunit', decimals: 0 },
+    { field: 'Value #D', title: 'Memory', unit: 'bytes', decimals: 1 },
     { field: 'Value #E', title: 'Traffic', unit: 'bps', decimals: 1 },
   ],
   sortBy: { title: 'CPU cores', descending: true },
@@ -76,6 +78,19 @@ export const links = table({
     { field: 'Value #C', title: 'Ports' },
   ],
   sortBy: { title: 'Link' },
+});
+
+const bitsByRole = (direction: 'receive' | 'transmit'): string =>
+  `8 * sum by (role) (max by (device, role) ${lxdOrIncus('rate', `link_${direction}_bytes_total`, selected, '$__rate_interval')})`;
+
+export const linkTraffic = graph({
+  title: 'Traffic of the links',
+  needs: 'links in the configuration',
+  description: 'Traffic of the host by role of the link. Outgoing traffic is below the axis.',
+  queries: { '{{role}} in': bitsByRole('receive'), '{{role}} out': bitsByRole('transmit') },
+  styles: { '{{role}} out': { below: true } },
+  unit: 'bps',
+  table: true,
 });
 
 export const gateways = table({

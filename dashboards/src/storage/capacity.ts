@@ -1,41 +1,27 @@
 import { badAbove0, steps, texts } from '../kit/colors.ts';
-import { bars, graph, stat } from '../kit/panels.ts';
+import { graph, stat } from '../kit/panels.ts';
 import { job } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
-import { ofClass, ofPool, timeToFull, usedSteps, YEAR_SECONDS } from './selectors.ts';
+import { ofClass, ofPool, usedSteps } from './selectors.ts';
 
 const DAY = 86_400;
+const YEAR_SECONDS = 365 * DAY;
 const timeSteps = steps([0, 'bad'], [30 * DAY, 'warning'], [90 * DAY, 'good']);
 const timeTexts = texts({ value: YEAR_SECONDS, text: '> 1 year', color: 'good' });
 
-export const timeUntilFull = bars({
-  title: 'Time until full',
-  description: 'Extrapolates the growth of the last day. The maximum is one year.',
-  queries: {
-    '{{device_class}}': timeToFull(
-      'rackwatch_ceph_device_class_used_bytes',
-      'rackwatch_ceph_device_class_available_bytes',
-      'device_class',
-      ofClass,
-    ),
-  },
-  unit: 's',
-  decimals: 0,
-  max: YEAR_SECONDS,
-  thresholds: timeSteps,
-  mappings: timeTexts,
-});
+/** Seconds until no space is left, extrapolated from the growth of the last day. The maximum is one year. */
+const timeToFull = `clamp_max(max by (pool) (rackwatch_ceph_pool_available_bytes{${ofPool}}) / clamp_min(max by (pool) (deriv(rackwatch_ceph_pool_stored_bytes{${ofPool}}[1d])), 1), ${YEAR_SECONDS})`;
 
 export const pools = table({
   title: 'Pools',
   description:
-    'Stored data, raw usage with all copies, and available space. The fullest pools come first. “Inconsistent” counts placement groups whose copies differ. “Unfound” counts placement groups with objects that have no valid copy.',
+    'Stored data, raw usage with all copies, and available space. The fullest pools come first. “Full in” extrapolates the growth of the last day. “Inconsistent” counts placement groups whose copies differ. “Unfound” counts placement groups with objects that have no valid copy.',
   queries: [
     `max by (pool) (rackwatch_ceph_pool_used_ratio{${ofPool}})`,
     `max by (pool) (rackwatch_ceph_pool_stored_bytes{${ofPool}})`,
     `max by (pool) (rackwatch_ceph_pool_used_bytes{${ofPool}})`,
     `max by (pool) (rackwatch_ceph_pool_available_bytes{${ofPool}})`,
-    timeToFull('rackwatch_ceph_pool_stored_bytes', 'rackwatch_ceph_pool_available_bytes', 'pool', ofPool),
+    timeToFull,
     `max by (pool) (rackwatch_ceph_pool_stored_bytes{${ofPool}}) / max by (pool) (rackwatch_ceph_pool_quota_bytes{${ofPool}})`,
     `max by (pool) (rackwatch_ceph_pool_pgs_state{${ofPool}, state="inconsistent"})`,
     `sum by (pool) (max by (pool, state) (rackwatch_ceph_pool_pgs_state{${ofPool}, state=~".*_unfound"}))`,

@@ -1,19 +1,20 @@
 import { upOrDown } from '../kit/colors.ts';
+import type { PanelDefinition } from '../kit/definition.ts';
 import { graph } from '../kit/panels.ts';
 import { memberColumn } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 import { ofPool, usedSteps } from './selectors.ts';
 
-const poolMetric = (family: string): string =>
-  `max by (pool, member, driver) ({__name__=~"(lxd|incus)_storage_pool_${family}", ${ofPool}})`;
-const usedRatio = `${poolMetric('used_bytes')} / ${poolMetric('size_bytes')}`;
+const poolMetric = (family: string, pools = ofPool): string =>
+  `max by (pool, member, driver) ({__name__=~"(lxd|incus)_storage_pool_${family}", ${pools}})`;
+const usedRatio = (pools: string): string => `${poolMetric('used_bytes', pools)} / ${poolMetric('size_bytes', pools)}`;
 
 // Local pools have the label `member`.
 
 export const storagePools = table({
   title: 'Storage pools',
   description: 'Storage pools of instances and volumes. If a local pool is full, the instances of its member fail.',
-  queries: [poolMetric('up'), usedRatio, poolMetric('size_bytes')],
+  queries: [poolMetric('up'), usedRatio(ofPool), poolMetric('size_bytes')],
   columns: [
     { field: 'pool', title: 'Pool' },
     memberColumn,
@@ -25,12 +26,14 @@ export const storagePools = table({
   sortBy: { title: 'Used', descending: true },
 });
 
-export const storagePoolsOverTime = graph({
-  title: 'Storage pools over time',
-  description: 'Usage of each pool. Instances get errors when their pool is full.',
-  queries: { '{{series}}': `label_join(${usedRatio}, "series", " ", "pool", "member")` },
-  unit: 'percentunit',
-  max: 1,
-  thresholds: usedSteps,
-  table: true,
-});
+export const usage = (title: string, pools: string): PanelDefinition =>
+  graph({
+    title,
+    description: 'Usage of each storage pool of LXD or Incus. Instances get errors when their pool is full.',
+    next: 'storage',
+    queries: { '{{pool}} {{member}}': usedRatio(pools) },
+    unit: 'percentunit',
+    max: 1,
+    thresholds: usedSteps,
+    lines: true,
+  });

@@ -1,5 +1,4 @@
 import { steps } from '../kit/colors.ts';
-import type { FaultScope } from '../kit/findings.ts';
 import { job } from '../kit/shared.ts';
 
 /** OSDs and capacity of the selected device classes. */
@@ -13,17 +12,9 @@ export const NEARFULL = 0.85;
 export const FULL = 0.95;
 export const usedSteps = steps([0, 'good'], [0.75, 'warning'], [NEARFULL, 'bad']);
 
-export const YEAR_SECONDS = 365 * 86_400;
-
-/** Seconds until no space is left, extrapolated from the growth of the last day. The maximum is one year. */
-export const timeToFull = (usedMetric: string, availableMetric: string, labels: string, selector: string): string =>
-  `clamp_max(max by (${labels}) (${availableMetric}{${selector}}) / clamp_min(max by (${labels}) (deriv(${usedMetric}{${selector}}[1d])), 1), ${YEAR_SECONDS})`;
-
 const sumOfOsds = (family: string, classes: string): string =>
   `sum by (device_class) (max by (osd, device_class) (rackwatch_ceph_osd_${family}_bytes{${classes}}))`;
 
 /** Used share of each class. Without metrics of Ceph by class, it is absent while an OSD is down; the others then count. */
 export const classUsage = (classes: string): string =>
   `max by (device_class) (rackwatch_ceph_device_class_used_ratio{${classes}}) or ${sumOfOsds('used', classes)} / (${sumOfOsds('size', classes)} > 0)`;
-
-export const storageFaults: FaultScope = { subjects: 'storage', part: 'storage' };

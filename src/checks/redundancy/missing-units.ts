@@ -75,6 +75,8 @@ const profiles: Readonly<Record<Component, ComponentProfile>> = {
   backend: { part: 'services', unit: 'server of a backend', unitPlural: 'servers of a backend' },
 };
 
+export const unitName = (component: Component): string => profiles[component].unit;
+
 /**
  * Reports components that have fewer working units than the minimum. A component that meets the minimum but has fewer
  * units than expected is only reported if no other finding explains the missing units. Components of the same kind and

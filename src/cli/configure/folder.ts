@@ -64,7 +64,7 @@ export function configureFolder(configFile: string, config: Config, isShared = f
   ];
   const files = [
     ...alertFiles.map((alertFile) => ({ ...alertFile, path: `alerts/${alertFile.path}` })),
-    ...renderGrafana(site),
+    ...renderGrafana(config, site),
     renderCompose({ file, config, site, group }),
   ];
   const outcomes = writeFiles(files, { folder, checksumFile: CHECKSUM_FILE, group });

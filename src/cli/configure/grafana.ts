@@ -1,15 +1,18 @@
 import { parse } from 'yaml';
+import type { Config } from '../../config/schema.ts';
+import { type GridItem, openOverviewRows } from './overview-rows.ts';
 import { listShipped, readShipped, toYamlFile } from './shipped.ts';
 import type { Site } from './site.ts';
 import type { GeneratedFile } from './written-files.ts';
 
 interface Dashboard {
   readonly links: readonly object[];
+  readonly panels: readonly GridItem[];
   readonly templating: { readonly list: readonly { readonly name: string }[] };
 }
 
-/** The dashboards with links to the pages and runbooks of this rackwatch, and the provisioning of a Grafana of their own. */
-export function renderGrafana({ url }: Site): readonly GeneratedFile[] {
+/** The dashboards for the sources, pages and runbooks of this rackwatch, and the provisioning of a Grafana of their own. */
+export function renderGrafana({ sources }: Config, { url }: Site): readonly GeneratedFile[] {
   const dashboards = listShipped('dashboards', '.json').map((name) => {
     const dashboard = JSON.parse(readShipped(`dashboards/${name}`)) as Dashboard;
     const list = dashboard.templating.list.map((variable) =>
@@ -19,7 +22,12 @@ export function renderGrafana({ url }: Site): readonly GeneratedFile[] {
       ...dashboard.links,
       { title: 'Pages of rackwatch', type: 'link', url: `${url}/`, targetBlank: true },
     ];
-    const text = JSON.stringify({ ...dashboard, links, templating: { ...dashboard.templating, list } }, null, 2);
+    const panels = name === 'overview.json' ? openOverviewRows(dashboard.panels, sources) : dashboard.panels;
+    const text = JSON.stringify(
+      { ...dashboard, links, panels, templating: { ...dashboard.templating, list } },
+      null,
+      2,
+    );
     return { path: `dashboards/${name}`, text: `${text}\n` };
   });
   const provisioning = ['dashboards/rackwatch.yml', 'datasources/prometheus.yml'].map((name) => {

@@ -35,12 +35,6 @@ export {
   type LinkFacts,
   type UplinkLinkFacts,
 } from './link-facts.ts';
-export {
-  IDLE_CPU_MODES,
-  IGNORED_FILESYSTEM_DEVICES,
-  IGNORED_FILESYSTEM_TYPES,
-  PROCESS_MEMORY_FIELDS,
-} from './native-values.ts';
 export type {
   ListenerFacts,
   ListenerTargetFacts,

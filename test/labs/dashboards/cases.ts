@@ -8,24 +8,16 @@ export interface Case {
   readonly results: readonly (readonly [expr: string, values: Readonly<Record<string, number>>])[];
 }
 
-/** A query that can read either a recording or the instances must have the same result in both ways. */
-function variantsOf(expr: string): readonly string[] {
-  if (!expr.includes('recorded=~".*"')) return [expr];
-  return [expr, expr.replaceAll('recorded=~".*"', 'recorded=~"yes"'), expr.replaceAll(/\w+:\w+:\w+\{/g, 'unloaded:$&')];
-}
-
 /** Text of a test file for promtool, with the recording rules. */
 export function toTestFile(...cases: readonly Case[]): string {
   const tests = cases.map(({ results, series }) => ({
     interval: '1m',
     input_series: Object.entries(series).map(([name, values]) => ({ series: name, values })),
-    promql_expr_test: results.flatMap(([query, values]) =>
-      variantsOf(query).map((expr) => ({
-        expr,
-        eval_time: '10m',
-        exp_samples: Object.entries(values).map(([labels, value]) => ({ labels, value })),
-      })),
-    ),
+    promql_expr_test: results.map(([expr, values]) => ({
+      expr,
+      eval_time: '10m',
+      exp_samples: Object.entries(values).map(([labels, value]) => ({ labels, value })),
+    })),
   }));
   return stringify({ rule_files: [writeDashboardRules()], tests }, { lineWidth: 0 });
 }

@@ -46,9 +46,9 @@ export const worstFault = (): string =>
         ...finding('DnsServiceDown', 'degraded', 1),
       },
       results: [
-        [`max by (fault) (${queryOf('dns', 'Worst fault')})`, { '{fault="△ langara: DnsServiceDown"}': 1000 }],
+        [queryOf('dns', 'State'), { '{}': 1 }],
         // HAProxy belongs to the same part, and is not monitored.
-        [queryOf('haproxy', 'Worst fault'), {}],
+        [queryOf('haproxy', 'State'), {}],
       ],
     },
     shows(

@@ -10,17 +10,13 @@ export function machines(): string {
     ['back', '5x7 0 5 5', '3x7 0 3 3', '0x7 stale 0 0', '128x7 stale 128 128'],
   ] as const) {
     const labels = `job="rackwatch",member="${name}",project="p",name="${name}",type="virtual-machine"`;
-    for (const mode of ['user', 'steal', 'iowait', 'idle'])
-      series[`incus_cpu_seconds_total{${labels},cpu="0",mode="${mode}"}`] = '0+15x10';
     const ownLabels = `job="rackwatch",member="${name}",project="p",name="${name}"`;
     series[`rackwatch_instance_cpu_seconds_total{${ownLabels}}`] = cpuTime;
     series[`rackwatch_instance_memory_used_bytes{${ownLabels}}`] = memory;
     series[`incus_procs_total{${labels}}`] = processes;
     series[`incus_memory_OOM_kills_total{${labels}}`] = kills;
-    series[`incus_memory_MemTotal_bytes{${labels}}`] = '512x10';
-    series[`incus_memory_MemAvailable_bytes{${labels}}`] = '384x10';
-    series[`incus_cpu_effective_total{${labels}}`] = '0x10';
-    series[`incus_instance_cpu_limit{job="rackwatch",project="p",name="${name}"}`] = '2x10';
+    series[`incus_memory_Cached_bytes{${labels}}`] = '64x10';
+    series[`rackwatch_instance_cpu_limit_cores{${ownLabels}}`] = '2x10';
     series[`rackwatch_member_reachable{job="rackwatch",member="${name}"}`] = '1x10';
   }
   const ofMachine = (title: string, name: string) => queryOf('instance', title, { project: 'p', name });
@@ -29,16 +25,48 @@ export function machines(): string {
     results: [
       ['sum by (name) (member_project_name:cpu_seconds:rate5m)', { '{name="agent"}': 0.25, '{name="back"}': 0 }],
       ['sum by (member) (member:instances_memory_used:bytes)', { '{member="agent"}': 128, '{member="back"}': 128 }],
-      [queryOf('instances', 'CPU against the limit'), { '{project="p",name="agent"}': 0.125 }],
+      [
+        queryOf('instances', 'CPU against the limit'),
+        { '{project="p",name="agent"}': 0.125, '{project="p",name="back"}': 0 },
+      ],
       [
         queryOf('overview', 'Top instances by CPU'),
         { '{project="p",name="agent"}': 0.25, '{project="p",name="back"}': 0 },
       ],
       [queryOf('instances', 'Memory by project'), { '{project="p"}': 256 }],
       [ofMachine('OOM kills and crashes', 'back'), { '{}': 0 }],
+      [queryOf('instance', 'Memory usage', { project: 'p', name: 'none' }, 'B'), {}],
       ...['CPU', 'CPU cores', 'Memory', 'Memory usage', 'Processes'].map(
         (title) => [ofMachine(title, 'none'), {}] as const,
       ),
+    ],
+  });
+}
+
+/** Without a limit, LXD reports the CPUs and the memory of the whole host. */
+export function configuredLimits(): string {
+  const series: Record<string, string> = {};
+  for (const name of ['capped', 'free']) {
+    const labels = `member="a",project="p",name="${name}"`;
+    series[`rackwatch_instance_cpu_seconds_total{${labels}}`] = '600+15x10';
+    series[`rackwatch_instance_memory_used_bytes{${labels}}`] = '128x10';
+    series[`lxd_cpu_effective_total{${labels}}`] = '64x10';
+    series[`lxd_memory_MemTotal_bytes{${labels}}`] = '65536x10';
+    if (name === 'free') continue;
+    series[`rackwatch_instance_cpu_limit_cores{${labels}}`] = '0.25x10';
+    series[`rackwatch_instance_memory_limit_bytes{${labels}}`] = '512x10';
+  }
+  const limitOf = (title: string, name: string, refId: string) =>
+    queryOf('instance', title, { project: 'p', name }, refId);
+  return toTestFile({
+    series,
+    results: [
+      [limitOf('CPU', 'capped', 'B'), { '{}': 0.25 }],
+      [limitOf('CPU', 'free', 'B'), {}],
+      [limitOf('Memory usage', 'capped', 'C'), { '{}': 512 }],
+      [limitOf('Memory usage', 'free', 'C'), {}],
+      [queryOf('instances', 'CPU against the limit'), { '{project="p",name="capped"}': 1 }],
+      [queryOf('instances', 'Memory against the limit'), { '{project="p",name="capped"}': 0.25 }],
     ],
   });
 }

@@ -9,17 +9,18 @@ import { type WatchedDemo, watchDemo } from '../../support/scenarios/watched-dem
 import { temporaryFolder } from '../../support/temporary.ts';
 import { backfill, type Scrape, startOn } from './backfill.ts';
 import { resolveVariables, runTarget, type View } from './grafana.ts';
+import { listUnknownValues } from './label-values.ts';
 
 /* A Prometheus with one scrape job and no rules, and a Grafana with its default settings. */
 
 const HEALTHY_SECONDS = 10 * 60;
 const SHORTEST_RANGE = 5 * 60;
-const DEFAULT_RANGE = 6 * 3600;
+const LONG_RANGE = 6 * 3600;
 
 /** In seconds. Each schedule has a day of its own in the same Prometheus. */
 const schedules = [
-  { interval: 15, offset: 7, ranges: [SHORTEST_RANGE, DEFAULT_RANGE] },
-  { interval: 60, offset: 1, ranges: [SHORTEST_RANGE, DEFAULT_RANGE] },
+  { interval: 15, offset: 7, ranges: [SHORTEST_RANGE, LONG_RANGE] },
+  { interval: 60, offset: 1, ranges: [SHORTEST_RANGE, LONG_RANGE] },
   ...[16, 31, 46].map((offset) => ({ interval: 60, offset, ranges: [SHORTEST_RANGE] })),
 ].map((schedule, index) => ({ ...schedule, shift: -(index + 1) * 86_400 }));
 
@@ -69,6 +70,8 @@ describeLab('prometheus', () => {
   /** Has the faults, and the last minutes of the healthy cluster, as `only_used_metrics` exports them. */
   let reduced: typeof prometheus;
   let start: number;
+  /** The last response of `/metrics` in each state. */
+  let pages: readonly string[];
   /** The time and the headline of the web UI after each event. */
   const stories = new Map<string, { readonly end: number; readonly headline: string }>();
 
@@ -101,6 +104,7 @@ describeLab('prometheus', () => {
       await demo.close();
     }
     start = healthy[0]?.at ?? 0;
+    pages = [...healthy.slice(-1), ...faulty].map(({ text }) => text);
     const data = temporaryFolder();
     for (const { interval, offset, shift } of schedules) {
       // Faster scrapes repeat a response, because reading the demo takes most of the time of this test.
@@ -157,6 +161,18 @@ describeLab('prometheus', () => {
     });
   });
 
+  test('the label values that the queries name exist', () => {
+    // These families only have the current value, which is another one in these states.
+    expect(listUnknownValues(pages)).toEqual([
+      'nsd_zone_state{state="expired"}',
+      'nsd_zone_state{state="refreshing"}',
+      'rackwatch_incident_since_timestamp_seconds{state="maintenance"}',
+      'rackwatch_incident_since_timestamp_seconds{state="unknown"}',
+      'rackwatch_outage_info{urgency="warning"}',
+      'rackwatch_target_up{source="incus"}',
+    ]);
+  });
+
   test('panels with alerts say that they need the rule files', () => {
     const panels = built.flatMap(([, dashboard]) => contentPanels(dashboard)).filter(showsAlerts);
     expect(panels.length).toBeGreaterThan(0);
@@ -165,7 +181,7 @@ describeLab('prometheus', () => {
   });
 
   async function labelsAfter(event: string, name: string, title: string) {
-    const view = { url: prometheus.url, end: stories.get(event)?.end ?? 0, range: DEFAULT_RANGE };
+    const view = { url: prometheus.url, end: stories.get(event)?.end ?? 0, range: LONG_RANGE };
     const dashboard = dashboardOf(name);
     const panel = contentPanels(dashboard).find((candidate) => candidate.title === title);
     const target = panel?.targets?.[0] ?? expect.unreachable(`no panel ${title}`);
@@ -174,7 +190,7 @@ describeLab('prometheus', () => {
   }
 
   test.each(events)('after $name, the worst fault is the one in the headline', async ({ mark, name }) => {
-    const [{ fault = '', title = '' } = {}, ...others] = await labelsAfter(name, 'cluster', 'Worst fault');
+    const [{ fault = '', title = '' } = {}, ...others] = await labelsAfter(name, 'overview', 'Worst fault');
     expect(others).toEqual([]);
     expect(fault).toBe(`${mark} ${title}`);
     expect(stories.get(name)?.headline).toContain(`${title}.`);
@@ -182,7 +198,6 @@ describeLab('prometheus', () => {
 
   test.each(['cluster', 'server', 'storage', 'instances'])('%s shows a dead server as one problem', async (name) => {
     const title = 'langara is powered off, and 19 instances are down';
-    expect(await labelsAfter('a dead server', name, 'Worst fault')).toMatchObject([{ fault: `✗ ${title}` }]);
     const rows = await labelsAfter('a dead server', name, 'Faults');
     expect(rows.filter(({ member }) => member !== 'abydos')).toMatchObject([{ check: 'BmcPoweredOff', title }]);
   });

@@ -1,4 +1,5 @@
 import { stringify } from 'yaml';
+import { isQuickRate } from '../../../dashboards/src/kit/rate-window.ts';
 import { sources } from '../../../src/sources/index.ts';
 import { secondsOf } from '../../alerts/shipped.ts';
 import { built, contentPanels } from '../../dashboards/built.ts';
@@ -11,11 +12,14 @@ const cachePeriods: Readonly<Record<string, number>> = { ceph: 15.3, incus: 8.1,
 
 const DURATION = 5400;
 
-/** Native metrics are not declared. IncusOS relays those of node_exporter. */
+/** Native and derived metrics are not declared by a source. IncusOS relays those of node_exporter. */
 const sourceOf = (family: string) =>
   sources.find(({ collectors }) =>
     collectors.some(({ metrics }) => metrics.some(({ name }) => family.startsWith(name))),
-  ) ?? sources.find(({ name }) => family.replace(/^node_/, 'incus_').startsWith(`${name}_`));
+  ) ??
+  sources.find(({ name }) =>
+    family.replace(/^(node|rackwatch_instance|rackwatch_member)_/, 'incus_').startsWith(`${name}_`),
+  );
 
 interface Query {
   readonly expr: string;
@@ -38,16 +42,21 @@ const queries: readonly Query[] = built.flatMap(([name, dashboard]) =>
   ),
 );
 
-/** One place for each combination of source and window. */
+/** One place for each combination of source and windows. A second window is the fallback of the first. */
 function listWindows() {
-  const rates = queries.flatMap(({ expr, place, rateInterval }) =>
-    [...expr.matchAll(/\brate\((\w+)(?:\{[^}]*\})?\[([^\]]+)\]/g)].flatMap(([, family = '', window = '']) => {
-      const source = sourceOf(family);
-      const seconds = window === '$__rate_interval' ? rateInterval : secondsOf(window);
-      return source && seconds < DURATION / 2 ? [{ place, seconds, source }] : [];
-    }),
-  );
-  return [...new Map(rates.map((rate) => [`${rate.source.name} ${rate.seconds}`, rate])).values()];
+  const rates = queries.flatMap(({ expr, place, rateInterval }) => {
+    const found = [...expr.matchAll(/\brate\((\w+)(?:\{[^}]*\})?\[([^\]]+)\]/g)].map(
+      ([, family = '', window = '']) => ({
+        source: sourceOf(family),
+        seconds: window === '$__rate_interval' ? rateInterval : secondsOf(window),
+      }),
+    );
+    const fallback = isQuickRate(expr) ? found.slice(-1).map(({ seconds }) => seconds) : [];
+    return found.flatMap(({ seconds, source }) =>
+      source && seconds < DURATION / 2 ? [{ place, source, windows: [seconds, ...fallback] }] : [],
+    );
+  });
+  return [...new Map(rates.map((rate) => [`${rate.source.name} ${rate.windows}`, rate])).values()];
 }
 
 /** Scraped values of a counter that increases by 1000 a second. */
@@ -60,15 +69,15 @@ function scrapedValues(scrapeInterval: number, minAge: number, cachePeriod = 0.0
 
 /** Test for promtool: with the window of each rate, a steady load has no gaps and stays above 70 % of its peak. */
 export function steadyLoad(): string {
-  const windows = listWindows();
+  const rates = listWindows();
   const tests = SCRAPE_INTERVALS.map((scrapeInterval) => {
-    const input_series = [...new Set(windows.map(({ source }) => source))].map(({ defaults, name }) => ({
+    const input_series = [...new Set(rates.map(({ source }) => source))].map(({ defaults, name }) => ({
       series: `${name}_total`,
       values: scrapedValues(scrapeInterval, secondsOf(defaults?.min_age ?? '5s'), cachePeriods[name]),
     }));
-    const promql_expr_test = windows.map(({ place, seconds, source }) => {
+    const promql_expr_test = rates.map(({ place, source, windows }) => {
       // The steps of a graph are not aligned with the scrapes.
-      const line = `(rate(${source.name}_total[${seconds}s]) or vector(0))[40m:7s]`;
+      const line = `(${windows.map((seconds) => `rate(${source.name}_total[${seconds}s])`).join(' or ')} or vector(0))[40m:7s]`;
       return {
         expr: `min_over_time(${line}) / max_over_time(${line}) >= bool 0.7 # ${place}, scraped every ${scrapeInterval} s`,
         eval_time: `${DURATION - 120}s`,

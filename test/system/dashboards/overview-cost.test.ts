@@ -1,19 +1,17 @@
 import { expect, test } from 'vitest';
+import { listDashboardMetrics } from '../../../dashboards/src/used-metrics.ts';
 import { App } from '../../../src/app.ts';
 import { parseConfig } from '../../../src/config/problems.ts';
 import { configSchema } from '../../../src/config/schema.ts';
 import { insights } from '../../../src/insights/index.ts';
 import { sources } from '../../../src/sources/index.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
-import { dashboardOf, openPanels } from '../../dashboards/built.ts';
+import { contentPanels, dashboardOf } from '../../dashboards/built.ts';
 import { startRackProcess } from '../../demo/rack-process.ts';
 import { backfill, startOn } from '../../labs/dashboards/backfill.ts';
 import { resolveVariables, runTarget } from '../../labs/dashboards/grafana.ts';
-import { writeDashboardRules } from '../../support/dashboard-rules.ts';
-import { describeLab, run, until } from '../../support/labs/lab.ts';
+import { describeLab, until } from '../../support/labs/lab.ts';
 import { temporaryFolder } from '../../support/temporary.ts';
-
-const BUSIEST = 'Top instances by CPU';
 
 /** In seconds. The history also fills the windows of the first step. */
 const INTERVAL = 15;
@@ -22,7 +20,7 @@ const HISTORY = 24 * 60;
 const END = 1_700_002_800;
 
 const overview = dashboardOf('overview');
-const overviewText = JSON.stringify(overview);
+const usedByOverview = new Set(listDashboardMetrics(overview));
 
 /** The lines of `/metrics` that the overview can read. */
 async function scrapeRack(instances: number): Promise<string> {
@@ -35,7 +33,7 @@ async function scrapeRack(instances: number): Promise<string> {
   const isRead = async () => (await scrape()) !== '' && app.views().every(({ lastCycle }) => lastCycle);
   try {
     await until(isRead, { what: 'all targets are read', everyMs: 1000, timeoutMs: 400_000 });
-    const isUsed = (line: string) => overviewText.includes(/^(?:lxd_)?(\w+)/.exec(line)?.[1] ?? '#');
+    const isUsed = (line: string) => usedByOverview.has(/^\w+/.exec(line)?.[0] ?? '');
     return (await scrape()).split('\n').filter(isUsed).join('\n');
   } finally {
     await app.close();
@@ -43,7 +41,7 @@ async function scrapeRack(instances: number): Promise<string> {
   }
 }
 
-/** Samples that Prometheus reads for one refresh of the open panels and the annotations. */
+/** Samples that Prometheus reads for one refresh of all panels and the annotations. */
 async function samplesOf(url: string) {
   const view = { url, end: END, range: RANGE };
   const values = await resolveVariables(view, overview, 'All');
@@ -54,9 +52,9 @@ async function samplesOf(url: string) {
     interval: '1m',
   }));
   const samples = { busiest: 0, others: 0 };
-  for (const panel of openPanels(overview))
+  for (const panel of contentPanels(overview))
     for (const target of panel.targets ?? [])
-      samples[panel.title === BUSIEST ? 'busiest' : 'others'] += (
+      samples[panel.title?.startsWith('Top instances') ? 'busiest' : 'others'] += (
         await runTarget(view, panel, target, values)
       ).samplesRead;
   for (const target of annotations) samples.others += (await runTarget(view, {}, target, values)).samplesRead;
@@ -71,15 +69,9 @@ async function measure(instances: number) {
     data,
     Array.from({ length: HISTORY / INTERVAL }, (_, index) => ({ text, at: END - HISTORY + INTERVAL * index + 7 })),
   );
-  let prometheus = await startOn(data);
+  const prometheus = await startOn(data);
   try {
-    const withoutRules = await samplesOf(prometheus.url);
-    const period = [`--start=${END - HISTORY}`, `--end=${END}`, `--eval-interval=${INTERVAL}s`];
-    const places = [`--url=${prometheus.url}`, `--output-dir=${data}`, writeDashboardRules()];
-    await run('promtool', ['tsdb', 'create-blocks-from', 'rules', ...period, ...places], { timeoutMs: 600_000 });
-    await prometheus.stop();
-    prometheus = await startOn(data);
-    const samples = { withoutRules, withRules: await samplesOf(prometheus.url) };
+    const samples = await samplesOf(prometheus.url);
     process.stdout.write(`samples with ${instances} instances: ${JSON.stringify(samples)}\n`);
     return samples;
   } finally {
@@ -88,12 +80,11 @@ async function measure(instances: number) {
 }
 
 describeLab('prometheus', () => {
-  test('with the rules, only the busiest instances make the overview more expensive in a larger cluster', async () => {
+  test('the cost of the overview grows no faster than the number of instances', async () => {
     const small = await measure(63);
     const large = await measure(1000);
-    expect(large.withRules.busiest).toBeGreaterThan(10 * small.withRules.busiest);
-    expect(large.withRules.others).toBeLessThan(1.5 * small.withRules.others);
-    expect(large.withRules.busiest).toBeLessThan(large.withoutRules.busiest / 1.5);
-    expect(large.withRules.others).toBeLessThan(large.withoutRules.others / 3);
+    expect(large.busiest).toBeGreaterThan(10 * small.busiest);
+    expect(large.busiest).toBeLessThan(17 * small.busiest);
+    expect(large.others).toBeLessThan(1.5 * small.others);
   });
 });

@@ -12,8 +12,14 @@ export class Menu extends SceneObjectBase<MenuState> {
     <nav style={{ display: 'flex', flexWrap: 'wrap', gap: 8, width: '100%' }}>
       {model.state.links
         .filter(({ placement }) => placement === undefined)
-        .map(({ title, url }) => (
-          <LinkButton key={title} href={sceneGraph.interpolate(model, url)} variant="secondary" fill="outline">
+        .map(({ asDropdown, title, url = '' }) => (
+          <LinkButton
+            key={title}
+            href={sceneGraph.interpolate(model, url)}
+            variant="secondary"
+            fill="outline"
+            icon={asDropdown ? 'bars' : undefined}
+          >
             {title}
           </LinkButton>
         ))}

@@ -2,7 +2,12 @@
 export interface Dashboard {
   readonly title: string;
   readonly time: { readonly from: string; readonly to: string };
-  readonly links: readonly { readonly title: string; readonly url: string; readonly placement?: string }[];
+  readonly links: readonly {
+    readonly title: string;
+    readonly url?: string;
+    readonly placement?: string;
+    readonly asDropdown?: boolean;
+  }[];
   readonly panels: readonly Panel[];
   readonly templating: { readonly list: readonly Variable[] };
   readonly annotations: { readonly list: readonly Annotation[] };

@@ -63,10 +63,11 @@ export function faultsOf(series: readonly Series[]): string[] {
   return series.every(({ values }) => values.every((value) => !Number.isFinite(value))) ? ['no number'] : [];
 }
 
-/** Labels that only some things have: a network that is cut off, and a host that does not report its used memory. */
+/** Labels that only some things have: a network that is cut off, and a local pool. */
 const optionalLabels: readonly string[] = [
   'Path to the internet: cut_at',
-  ...['RAM', 'Memory', 'Memory by member'].map((panel) => `${panel}: scope`),
+  'Storage pools: member',
+  'Storage pools over time: member',
 ];
 
 /** Labels that the panel uses but no series of a query has. */
