@@ -1,6 +1,5 @@
-# Runs rackwatch, Prometheus, Alertmanager and Grafana on one Linux host. Choose one profile:
-#   docker compose -p rackwatch-demo --profile demo up
-#                                          simulated cluster, no configuration, no notifications
+# Runs rackwatch, Prometheus, Alertmanager and Grafana on one Linux host:
+#   docker compose up                      the demo: a simulated cluster, no configuration, no notifications
 #   docker compose --profile cluster up    your cluster; needs ./rackwatch/rackwatch.yaml and its keys
 #   docker compose --profile ha up         the same with two replicas of rackwatch, Prometheus and Alertmanager
 # Steps for a cluster, updates and other commands: docs/deployment.md.
@@ -20,6 +19,12 @@ x-contained: &contained
   tmpfs: [/tmp]
   # By default, Docker never deletes logs.
   logging: { driver: json-file, options: { max-size: 10m, max-file: "3" } }
+
+x-demo: &demo
+  # Since Compose 2.21, a command without --profile has the empty profile. Older releases need --profile demo.
+  profiles: [demo, ""]
+  # After a reboot, the demo would otherwise compete with a real installation for its ports.
+  restart: "no"
 
 x-rackwatch: &rackwatch
   <<: *contained
@@ -84,8 +89,7 @@ services:
       test: [CMD, node, /app/dist/healthy.js, "127.0.0.1:9948"]
 
   rackwatch-demo:
-    <<: *rackwatch
-    profiles: [demo]
+    <<: [*demo, *rackwatch]
     command: [demo, --listen, "127.0.0.1:9947"]
 
   prometheus: &single-prometheus
@@ -105,8 +109,7 @@ services:
 
   # The demo has its own services and volumes, so it leaves a real installation alone even within the same project.
   prometheus-demo:
-    <<: *single-prometheus
-    profiles: [demo]
+    <<: [*demo, *single-prometheus]
     volumes: ["./alerts:/etc/prometheus:ro", "prometheus-demo:/prometheus"]
 
   prometheus-a:
@@ -141,8 +144,7 @@ services:
     healthcheck: { test: [CMD, promtool, check, healthy, "--url=http://127.0.0.1:9091"] }
 
   alertmanager-demo:
-    <<: *alertmanager
-    profiles: [demo]
+    <<: [*demo, *alertmanager]
     command:
       - --config.file=/etc/alertmanager/alertmanager-demo.yml
       - --storage.path=/alertmanager
@@ -204,8 +206,7 @@ services:
       - grafana:/var/lib/grafana
 
   grafana-demo:
-    <<: *grafana
-    profiles: [demo]
+    <<: [*demo, *grafana]
     volumes:
       - ./dashboards/provisioning:/etc/grafana/provisioning:ro
       - ./dashboards:/var/lib/grafana/dashboards:ro

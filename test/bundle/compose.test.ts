@@ -13,6 +13,7 @@ interface Service {
   readonly profiles?: readonly string[];
   /** `SOURCE:TARGET[:ro]`; an object for files of the user. */
   readonly volumes?: readonly (string | object)[];
+  readonly restart: string;
   readonly mem_limit?: string;
   readonly logging: { readonly options: object };
   readonly user: string;
@@ -84,6 +85,16 @@ test.each([
   expect(new Set(listens).size).toBe(listens.length);
   expect(new Set(volumes.map(({ source }) => source)).size).toBe(volumes.length);
   expect([listens.length, volumes.length]).toEqual([addresses, folders]);
+});
+
+test('a command without a profile selects the demo, and only the services of the demo stay down after a reboot', () => {
+  for (const [name, { profiles = [], restart }] of services)
+    if (name.endsWith('-demo')) expect([profiles, restart], name).toEqual([['demo', ''], 'no']);
+    else
+      expect([profiles.filter((profile) => !/^(cluster|ha)$/.test(profile)), restart], name).toEqual([
+        [],
+        'unless-stopped',
+      ]);
 });
 
 test('the demo shares no volume with an installation, whose volumes keep their released names', () => {

@@ -7,7 +7,7 @@ import { type LabelSet, readShipped } from '../../../alerts/shipped.ts';
 import { describeLab, until } from '../../../support/labs/lab.ts';
 import { slowdown } from '../../../support/labs/slowdown.ts';
 import { expectPagesWithFiles } from '../../../support/page-files.ts';
-import { canRun, compose, type Host, startHost } from './containers.ts';
+import { canRun, compose, composeFile, type Host, resolveServices, startHost } from './containers.ts';
 
 const alerts = fileURLToPath(new URL('../../../../alerts', import.meta.url));
 
@@ -64,6 +64,12 @@ async function expectHealthy({ host, services }: Profile): Promise<void> {
 }
 
 describeLab('newest compose', () => {
+  test('without a profile, Compose selects the same services as for the demo', async () => {
+    const services = await resolveServices(['-f', composeFile]);
+    expect(Object.keys(services)).toHaveLength(4);
+    expect(services).toEqual(await compose('demo'));
+  });
+
   test.each(['demo', 'cluster', 'ha'])('Compose accepts the profile %s, and all folders exist', async (profile) => {
     const folders = Object.values(await compose(profile, { RACKWATCH_FOLDER: alerts }))
       .flatMap(({ volumes = [] }) => volumes)

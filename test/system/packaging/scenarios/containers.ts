@@ -28,9 +28,11 @@ const root = fileURLToPath(new URL('../../../..', import.meta.url));
 const labFile = (name: string): string =>
   fileURLToPath(new URL(`../../../support/labs/bundle/${name}`, import.meta.url));
 
+export const composeFile = join(root, 'docker-compose.yml');
+
 /** Validates and resolves a profile of the shipped file with Docker Compose. */
 export const compose = (profile: string, env: Readonly<Record<string, string>> = {}) =>
-  resolveServices(['-f', join(root, 'docker-compose.yml'), '--profile', profile], env);
+  resolveServices(['-f', composeFile, '--profile', profile], env);
 
 /** @param options select the file and its services */
 export async function resolveServices(options: readonly string[], env: Readonly<Record<string, string>> = {}) {
