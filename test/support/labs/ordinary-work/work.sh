@@ -98,9 +98,17 @@ reboot_server() {
   wait_for have_started
 }
 
+# The server lists the instance as stopped before it sends the event, which a rackwatch that starts now must not receive.
 crash() {
+  local events=$LAB/crash-events monitor
+  set -m
+  c monitor --type=lifecycle >"$events" 2>/dev/null &
+  monitor=$!
+  wait_for eval 'run_in web true; grep -q instance-exec "$events"'
   kill -9 "$(c query /1.0/instances/web/state | jq .pid)"
   wait_for is_stopped web
+  wait_for grep -qE 'instance-(shutdown|stopped)' "$events"
+  kill -- "-$monitor"
 }
 
 delete_supervised() { c delete supervised; }
