@@ -19,8 +19,8 @@ export const server = defineDashboard({
   rows: [
     top(
       line(3, stateOf(faults), state.reachable, state.powerState, state.maintenance, state.lossTolerated, state.uptime),
-      line(7, usage.cpu, usage.load, usage.memory, usage.traffic),
-      line(7, usage.disk, usage.temperature, usage.fans, usage.power),
+      line(7, usage.cpu, usage.memory, usage.traffic, usage.disk),
+      line(7, usage.load, usage.temperature, usage.fans, usage.power),
     ),
     row('Workload', line(10, [workload.instances, 14], workload.osds)),
     faultRow(faults, line(7, alertTable(true), unhealthyParts(selected))),

@@ -112,7 +112,14 @@ interface GraphOptions extends PanelOptions {
 }
 
 /** End of the axis while all values are 0, by unit. Grafana would use 100, which is 10000 % for a ratio. */
-const smallestMaximum: Readonly<Record<string, number>> = { percentunit: 0.01, s: 0.001, bps: 1000, Bps: 1000, pps: 5 };
+const smallestMaximum: Readonly<Record<string, number>> = {
+  '': 0.1,
+  percentunit: 0.01,
+  s: 0.001,
+  bps: 1000,
+  Bps: 1000,
+  pps: 5,
+};
 
 const listLegend = () =>
   new VizLegendOptionsBuilder().showLegend(true).displayMode(LegendDisplayMode.List).placement(LegendPlacement.Bottom);
@@ -141,7 +148,7 @@ export function graph(options: GraphOptions): PanelDefinition {
   if (lines) panel.lineWidth(1).fillOpacity(0);
   if (stacked) panel.lineWidth(1).fillOpacity(40).gradientMode(GraphGradientMode.None);
   if (fromZero) panel.axisSoftMin(0);
-  if (fromZero && options.max === undefined) panel.axisSoftMax(smallestMaximum[unit] ?? 1);
+  if (fromZero && options.max === undefined) panel.axisSoftMax(count ? 1 : (smallestMaximum[unit] ?? 1));
   if (thresholds) panel.thresholdsStyle(new GraphThresholdsStyleConfigBuilder().mode(GraphThresholdsStyleMode.Dashed));
   return applyOptions(panel, {
     ...(count ? { decimals: 0 } : {}),

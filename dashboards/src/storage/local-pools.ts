@@ -35,5 +35,4 @@ export const usage = (title: string, pools: string): PanelDefinition =>
     unit: 'percentunit',
     max: 1,
     thresholds: usedSteps,
-    lines: true,
   });

@@ -29,7 +29,7 @@ const view = (source: string, target: string, families: Readonly<Record<string, 
 
 const config = { only_used_metrics: false, sources: { lxd: { max_series: 500 }, ceph: {} } } as unknown as Config;
 const views = [
-  view('lxd', 'abydos', { lxd_procs_total: 30, lxd_disk_reads_completed_total: 20, lxd_empty: 0 }),
+  view('lxd', 'abydos', { lxd_procs_total: 30, lxd_network_receive_packets_total: 20, lxd_empty: 0 }),
   view('lxd', 'langara', { lxd_procs_total: 10 }),
   view('ceph', 'ceph', { rackwatch_ceph_rbd_latency_seconds: 12 }),
   { source: 'ceph', target: 'silent', up: false, maxAgeMs: 180_000, errorCounts: new Map() },
@@ -52,7 +52,7 @@ test('lists series by source and family, and unused ones', () => {
   expect(describeSeries(report)).toEqual([
     'read from lxd: 60, at most 50 per target (max_series: 500)',
     'read from ceph: 12, at most 12 per target',
-    'largest: lxd_procs_total 40, lxd_disk_reads_completed_total 20, rackwatch_ceph_rbd_latency_seconds 12',
+    'largest: lxd_procs_total 40, lxd_network_receive_packets_total 20, rackwatch_ceph_rbd_latency_seconds 12',
     'To omit the 2 series that no shipped dashboard or rule reads, set only_used_metrics: true.',
   ]);
   const reduced = countAllSeries({ ...config, only_used_metrics: true }, views, '');
