@@ -28,7 +28,8 @@ export const network = defineDashboard({
     row(
       'Links',
       line(7, traffic.wan, traffic.uplink, traffic.mesh),
-      line(9, [links.linksByMember, 15], links.busiestLinks),
+      line(9, links.linksByMember),
+      line(7, links.busiestLinks),
     ),
     row(
       'OVN databases, and paths to the internet',

@@ -35,7 +35,7 @@ const linesOfOptionalRows: Readonly<Record<OptionalRow, Line>> = {
   Ceph: line(6, ceph.capacity('Capacity', job), ceph.latency(job), ceph.iops(job), ceph.throughput(job)),
   OVN: line(6, gatewaysByMember(job), portsByState, delay(job)),
   BGP: line(6, bgp.sessions, bgp.prefixesReceived, bgp.prefixesAdvertised),
-  Hardware: line(6, hardware.temperature, hardware.fans, load, hardware.power, [hardware.total, 4]),
+  Hardware: line(6, [hardware.temperature, 6], hardware.fans, load, hardware.power, [hardware.total, 3]),
   Links: line(6, traffic.wan, traffic.uplink, traffic.mesh),
   Services: line(6, services.nsd, services.unbound, services.haproxy),
 };
@@ -46,7 +46,7 @@ export const overview = defineDashboard({
   description: 'State of the cluster, its servers, storage pools and busiest instances; Ceph, OVN, BGP and more.',
   variables: [],
   rows: [
-    top(line(3, [clusterState, 3], [worstFault, 8], partStates)),
+    top(line(3, [clusterState, 3], [worstFault, 7], partStates)),
     row('Servers', line(7, cpu('CPU'), memory('RAM'), pools.usage('Storage pools', job))),
     row('Instances', line(7, busiest.cpu(job), busiest.memory(job), busiest.disk(job), busiest.traffic(job))),
     ...Object.entries(linesOfOptionalRows).map(([title, panels]) => collapsed(title, panels)),

@@ -69,14 +69,16 @@ test('no function removes names that distinguish series of LXD and Incus', () =>
 
 /** Graphs that combine two directions or two systems, or that filter the native metrics. */
 const longGraphs = [
-  ...['Top instances by disk', 'Top instances by traffic', 'Disk I/O by project', 'File systems'],
+  ...['Top instances by disk', 'Top instances by traffic', 'File systems'],
   ...['OOM kills and crashes', 'WAN', 'Busiest links', 'Gateway moves', 'Successful scrapes', 'Lost frames'],
 ];
 
-test('the query of a graph has at most 460 characters, unless it is a known exception', () => {
+const withoutFallback = (expr: string) => expr.replace(/ or on\(\) rate\(.*? and ignoring\(member\) \w+\{.*?\}/, '');
+
+test('without its fallback for slow scrapes, the query of a graph has at most 440 characters, or is a known exception', () => {
   const titles = built
     .flatMap(([, dashboard]) => targetsOf(dashboard))
-    .filter(({ expr, range }) => range && expr.length > 460)
+    .filter(({ expr, range }) => range && withoutFallback(expr).length > 440)
     .map(({ panel }) => panel.title);
   expect(new Set(titles)).toEqual(new Set(longGraphs));
 });

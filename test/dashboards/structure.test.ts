@@ -79,7 +79,7 @@ test('panels of one type have the same structure', () => {
         "options.legend.placement: "bottom"",
         "options.legend.showLegend: true",
         "options.mergeValues: true",
-        "options.perPage: 20",
+        "options.perPage: varies",
         "options.rowHeight: 0.8",
         "options.showValue: "auto"",
         "options.tooltip.mode: "single"",

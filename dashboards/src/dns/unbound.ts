@@ -71,4 +71,5 @@ export const pendingRequests = graph({
     '{{name}}': `max by (project, name) (sum without (thread) (unbound_request_list_current_user{${selected}}))`,
   },
   needs,
+  count: true,
 });

@@ -1,12 +1,12 @@
 import { recentKills } from '../instances/selectors.ts';
 import { upOrDown } from '../kit/colors.ts';
 import { graph, timeline } from '../kit/panels.ts';
-import { quickRateOfOne } from '../kit/rate-window.ts';
+import { quickRate } from '../kit/rate-window.ts';
 import { limitStyle } from '../kit/styles.ts';
 import * as usage from '../kit/usage.ts';
 import { selected } from './selectors.ts';
 
-const rateOf = (counter: typeof usage.cpuTime): string => usage.perInstance(quickRateOfOne(counter(selected)));
+const rateOf = (counter: typeof usage.cpuTime): string => usage.perInstance(quickRate(counter(selected)));
 
 /** Without an agent, the native series of a virtual machine describe QEMU, and rackwatch has no used memory. */
 const nativeMemory = (field: string): string =>
@@ -74,16 +74,22 @@ export const operationsInCeph = graph({
   needs: 'its pool in rbd_stats_pools of Ceph',
 });
 
+const needsDiskCounters = 'disk I/O that is not on ZFS';
+
 export const read = graph({
   title: 'Disk read',
-  description: 'Bytes per second that the instance reads. Containers on ZFS do not report them.',
+  description:
+    'Bytes per second that the instance reads. A container reports none on ZFS, or before it has used a disk.',
+  needs: needsDiskCounters,
   queries: { read: rateOf(usage.read) },
   unit: 'Bps',
 });
 
 export const written = graph({
   title: 'Disk written',
-  description: 'Bytes per second that the instance writes. Containers on ZFS do not report them.',
+  description:
+    'Bytes per second that the instance writes. A container reports none on ZFS, or before it has used a disk.',
+  needs: needsDiskCounters,
   queries: { written: rateOf(usage.written) },
   unit: 'Bps',
 });

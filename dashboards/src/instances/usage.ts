@@ -11,7 +11,7 @@ const usageRatio = { unit: 'percentunit', decimals: 0, max: 1, thresholds: usage
 
 export const cpuAgainstLimit = bars({
   title: 'CPU against the limit',
-  needs: 'instances with a CPU limit',
+  needs: 'running instances with a CPU limit',
   description:
     'The ten instances closest to their `limits.cpu` or hard `limits.cpu.allowance` in the last five minutes.',
   queries: {
@@ -22,7 +22,7 @@ export const cpuAgainstLimit = bars({
 
 export const memoryAgainstLimit = bars({
   title: 'Memory against the limit',
-  needs: 'instances with a memory limit',
+  needs: 'running instances with a memory limit',
   description: 'The ten instances closest to their memory limit, at which the kernel kills processes.',
   queries: { '{{project}}/{{name}}': `topk(10, ${usage.shareOfMemoryLimit(selected)})` },
   ...usageRatio,

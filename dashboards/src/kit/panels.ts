@@ -182,10 +182,12 @@ interface TimelineOptions extends Omit<PanelOptions, 'thresholds'> {
   readonly mappings: ValueMapping[];
   /** Overrides the time range of the dashboard: `7d`. */
   readonly period?: string;
+  /** Grafana shows further bands on other pages. Default: 20. */
+  readonly bandsPerPage?: number;
 }
 
 /** States over time, one band per series. */
-export function timeline({ period, ...options }: TimelineOptions): PanelDefinition {
+export function timeline({ bandsPerPage, period, ...options }: TimelineOptions): PanelDefinition {
   const panel = new StateTimelineBuilder()
     .targets(rangeTargets(options.queries))
     // Removes the frame of an empty result, for which Grafana shows "Data does not have a time field".
@@ -199,5 +201,6 @@ export function timeline({ period, ...options }: TimelineOptions): PanelDefiniti
     // With colours by thresholds, Grafana shows the step of the thresholds ("0+") instead of the mapped state.
     .colorScheme(new FieldColorBuilder().mode(FieldColorModeId.Fixed).fixedColor(colors.unknown));
   if (period !== undefined) panel.timeFrom(period);
+  if (bandsPerPage !== undefined) panel.perPage(bandsPerPage);
   return applyOptions(panel, options);
 }

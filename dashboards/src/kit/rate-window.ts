@@ -11,13 +11,10 @@ const sumOfRates = (counters: readonly string[], window: string): string =>
 
 /**
  * The sum of the rates of some counters, over the shortest window, so that a burst keeps its height. The long window
- * only applies while no series has a rate. Otherwise, it would continue the lines of stopped and moved instances.
+ * only applies while no series has a rate, and to instances that still run. It would otherwise continue ended lines.
  */
 export const quickRate = (...counters: readonly string[]): string =>
-  `${sumOfRates(counters, '$__rate_interval')} or on() ${sumOfRates(counters, FALLBACK_WINDOW)}`;
-
-/** Like `quickRate`, for the counter of a single instance or server. The line ends when the counter does. */
-export const quickRateOfOne = (counter: string): string => `${quickRate(counter)} and on() ${counter}`;
+  `${sumOfRates(counters, '$__rate_interval')} or on() ${sumOfRates(counters, FALLBACK_WINDOW)} and ignoring(member) ${counters[0]}`;
 
 /** For tiles and tables, which show the mean of the last minutes. */
 export const recentRate = (...counters: readonly string[]): string => sumOfRates(counters, FALLBACK_WINDOW);

@@ -42,6 +42,7 @@ export const raftUnappliedEntries = graph({
   title: 'RAFT: unapplied entries',
   description: 'Number of log entries that a server has not applied. Requires the control sockets of OVN.',
   queries: { '{{db}} {{server}}': `max by (db, server) (ovn_raft_unapplied_entries{${job}})` },
+  count: true,
   needs: 'control sockets of OVN',
 });
 

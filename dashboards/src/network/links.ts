@@ -74,11 +74,11 @@ export const linksByMember = table({
 
 export const busiestLinks = graph({
   title: 'Busiest links',
-  description: 'Usage of the busier direction, for the five busiest links at each time.',
+  description: 'Usage of the busier direction of each link. The legend starts with the busiest ones.',
   queries: {
-    '{{member}} {{device}}': `topk(5, ${utilization})`,
+    '{{member}} {{device}}': utilization,
   },
-  lines: true,
+  table: true,
   unit: 'percentunit',
   thresholds: usageSteps,
 });

@@ -70,10 +70,14 @@ export const gatewaysByMember = (matchers: string): PanelDefinition =>
 
 export const portsByState = graph({
   title: 'Ports of instances',
-  description: 'Number of OVN ports that are up and down. Ports of stopped instances are down.',
+  description: 'Number of OVN ports by state. Ports of stopped instances are down.',
   next: 'network',
   queries: { '{{state}}': `sum by (state) (max by (network, state) (ovn_network_ports{${job}}))` },
-  styles: { '/^up$/': { color: colors.good }, '/^down$/': { color: colors.warning } },
+  styles: {
+    '/^up$/': { color: colors.good },
+    '/^down$/': { color: colors.warning },
+    '/^disabled$/': { color: colors.unknown },
+  },
   count: true,
   needs: 'the source ovn',
 });
@@ -127,4 +131,5 @@ export const learnedAddresses = graph({
     '{{project}}/{{lxd_network}}': withLxdName(`max by (network) (ovn_network_mac_bindings{${ofNetwork}})`),
   },
   table: true,
+  count: true,
 });

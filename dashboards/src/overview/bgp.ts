@@ -2,7 +2,7 @@ import { graph } from '../kit/panels.ts';
 import { job } from '../kit/shared.ts';
 import { SESSION } from '../routing/selectors.ts';
 
-const common = { next: 'routing', count: true, needs: 'the source frr' } as const;
+const common = { next: 'routing', count: true, stacked: true, needs: 'the source frr' } as const;
 
 export const sessions = graph({
   title: 'Established sessions',
@@ -10,7 +10,6 @@ export const sessions = graph({
   queries: {
     '{{router}}': `sum by (router) (max by (${SESSION}) (frr_bgp_peer_session_state{${job}, state="Established"}))`,
   },
-  stacked: true,
   ...common,
 });
 
@@ -21,7 +20,6 @@ const prefixes = (direction: 'received' | 'advertised') =>
     queries: {
       '{{router}}': `sum by (router) (max by (${SESSION}, afi) (frr_bgp_peer_prefixes_${direction}_count_total{${job}, safi="unicast"}))`,
     },
-    lines: true,
     ...common,
   });
 

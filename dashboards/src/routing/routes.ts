@@ -63,6 +63,7 @@ export const routesByProtocol = graph({
     '{{router}} {{afi}} {{route_type}}': `max by (router, afi, route_type) (frr_route_rib_count{${selected}})`,
   },
   table: true,
+  count: true,
 });
 
 export const routesNotInFib = graph({

@@ -46,6 +46,7 @@ export const allSessions = timeline({
   queries: { '{{router}} {{peer}}': established },
   mappings: upOrDown,
   needs: 'the source frr',
+  bandsPerPage: 30,
 });
 
 export const transit = timeline({
@@ -78,6 +79,7 @@ export const prefixesReceived = graph({
     '{{router}} {{peer}} {{afi}}': `max by (router, peer, afi) (frr_bgp_peer_prefixes_received_count_total{${selected}, safi="unicast"})`,
   },
   table: true,
+  count: true,
 });
 
 export const prefixesAdvertised = graph({
@@ -87,6 +89,7 @@ export const prefixesAdvertised = graph({
     '{{router}} {{peer}} {{afi}}': `max by (router, peer, afi) (frr_bgp_peer_prefixes_advertised_count_total{${selected}, safi="unicast"})`,
   },
   table: true,
+  count: true,
 });
 
 export const sessionsShutDown = faultyThings({

@@ -1,6 +1,6 @@
 import { graph } from '../kit/panels.ts';
 import { highestSeries } from '../kit/query.ts';
-import { quickRate, quickRateOfOne } from '../kit/rate-window.ts';
+import { quickRate } from '../kit/rate-window.ts';
 import * as sensors from '../kit/sensors.ts';
 import { limitStyle } from '../kit/styles.ts';
 import * as usage from '../kit/usage.ts';
@@ -16,7 +16,7 @@ export const cpu = graph({
   description:
     'CPU usage of the host, and the sum of its instances. The host needs node_exporter or IncusOS. The difference is used by daemons such as OSDs, and by virtual machines without an agent.',
   queries: {
-    '{{scope}}': `max by (scope) (${quickRateOfOne(cpuTime(selected))}) / on() group_left() ${cpus}`,
+    '{{scope}}': `max by (scope) (${quickRate(cpuTime(selected))}) / on() group_left() ${cpus}`,
     instances: `${rateOfInstances(usage.cpuTime)} / ${cpus} and on() ${cpuTime(`${selected}, scope="host"`)}`,
     host: cpuOfNodeJob(ofMember),
   },

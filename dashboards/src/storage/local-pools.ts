@@ -31,7 +31,7 @@ export const usage = (title: string, pools: string): PanelDefinition =>
     title,
     description: 'Usage of each storage pool of LXD or Incus. Instances get errors when their pool is full.',
     next: 'storage',
-    queries: { '{{pool}} {{member}}': usedRatio(pools) },
+    queries: { '{{series}}': `label_join(${usedRatio(pools)}, "series", " ", "pool", "member")` },
     unit: 'percentunit',
     max: 1,
     thresholds: usedSteps,

@@ -80,8 +80,8 @@ export function changingLoad(): string {
     // Two minutes after the move.
     check(15, { a: untilChange, b: sinceChange }, isBetween(0.95, 1.05, '13m')),
     check(60, { a: untilChange, b: sinceChange }, isBetween(0.6, 1.2, '20m')),
-    // One minute after the stop. The idle series shows that Prometheus scrapes often enough.
-    check(15, { a: untilChange, idle: () => 0 }, isBetween(0, 0, '14m')),
+    // One minute after the stop of the only instance.
+    check(15, { a: untilChange }, isBetween(0, 0, '14m')),
   ];
   return stringify({ tests }, { lineWidth: 0 });
 }

@@ -63,12 +63,8 @@ export function faultsOf(series: readonly Series[]): string[] {
   return series.every(({ values }) => values.every((value) => !Number.isFinite(value))) ? ['no number'] : [];
 }
 
-/** Labels that only some things have: a network that is cut off, and a local pool. */
-const optionalLabels: readonly string[] = [
-  'Path to the internet: cut_at',
-  'Storage pools: member',
-  'Storage pools over time: member',
-];
+/** Labels that only some things have: a network that is cut off. */
+const optionalLabels: readonly string[] = ['Path to the internet: cut_at'];
 
 /** Labels that the panel uses but no series of a query has. */
 export function labelFaultsOf(panel: BuiltPanel, target: Target, series: readonly Series[]): string[] {
