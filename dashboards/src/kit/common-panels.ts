@@ -27,11 +27,10 @@ export const cephHealth = (title: string): PanelDefinition =>
 export const transitPeers = stat({
   title: 'Transit peers up',
   next: 'routing',
-  description: 'Number of transit peers with an established session, by address family.',
+  description: 'Number of peers with the role transit and an established session, by address family.',
   queries: { '{{name}}': `max by (name) (rackwatch_redundancy_current{${job}, component="bgp_transit"})` },
   unit: 'short',
   showNames: true,
-  needs: 'peers with the role transit',
   thresholds: steps([0, 'bad'], [1, 'warning'], [2, 'good']),
 });
 

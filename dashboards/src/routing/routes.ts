@@ -53,7 +53,7 @@ export const spareAnycastOrigins = bars({
     '{{name}}': `min by (name) (rackwatch_redundancy_faults_tolerated{${job}, component="anycast_origin"})`,
   },
   thresholds: toleranceSteps,
-  needs: 'anycast prefixes in the configuration',
+  needs: 'anycast prefixes',
 });
 
 export const routesByProtocol = graph({

@@ -80,6 +80,7 @@ export const prefixesReceived = graph({
   },
   table: true,
   count: true,
+  needs: 'the source frr',
 });
 
 export const prefixesAdvertised = graph({
@@ -90,6 +91,7 @@ export const prefixesAdvertised = graph({
   },
   table: true,
   count: true,
+  needs: 'the source frr',
 });
 
 export const sessionsShutDown = faultyThings({
