@@ -92,7 +92,7 @@ test('a healthy cluster', async () => {
   expect(report.not_configured).toMatchObject([{ source: 'probes' }]);
   // The simulated rack has one switch, no RPKI, and boards that report little.
   expect(report.without_input.alerts).toEqual(['RpkiCachesGone', 'SwitchStackRingOpen']);
-  expect(Object.keys(report.without_input.panels)).toEqual(['Hardware', 'Server']);
+  expect(Object.keys(report.without_input.panels)).toEqual(['Hardware', 'Servers']);
   expect(text).toContain('\nlxd: cluster: this identity has write access');
   expect(text).not.toContain(String.fromCharCode(27));
 });
