@@ -16,10 +16,8 @@ export const CEPH_RULES_FOLDER = '/etc/prometheus/ceph';
 const CEPH_DASHBOARDS_FOLDER = '/etc/grafana/dashboards/ceph-dashboard';
 
 /** Returns the address of a server that answers each request with the page. */
-export async function serve(page: string | Buffer | (() => string)): Promise<string> {
-  const server = createServer((_, response) =>
-    response.setHeader('content-type', 'text/plain').end(typeof page === 'function' ? page() : page),
-  );
+export async function serve(page: string | Buffer): Promise<string> {
+  const server = createServer((_, response) => response.setHeader('content-type', 'text/plain').end(page));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close());
   return `127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -42,12 +40,12 @@ function withTimestamps(page: string, startSeconds: number): string {
   return SAMPLE_MINUTES.flatMap(linesAt).join('');
 }
 
-/** The `static_configs` of servers that each send the history of one page, and then nothing more. */
+/**
+ * The `static_configs` of servers that each send the history of one page. They send it with every scrape, because the
+ * first one can time out. Prometheus ignores the samples that it already has.
+ */
 export function serveHistory(pages: readonly string[], startSeconds: number) {
-  const start = async (page: string) => {
-    const unsent = [withTimestamps(page, startSeconds)];
-    return { targets: [await serve(() => unsent.pop() ?? '')] };
-  };
+  const start = async (page: string) => ({ targets: [await serve(Buffer.from(withTimestamps(page, startSeconds)))] });
   return Promise.all(pages.map(start));
 }
 
