@@ -3,6 +3,7 @@ import type { RackState } from '../../../src/demo/state.ts';
 import { describeLab } from '../../support/labs/lab.ts';
 import type { Selection } from '../../support/labs/sample.ts';
 import { cheapLxd } from '../../support/scenarios/setups.ts';
+import { checkedTrace, parseSamples } from '../../verdict/trace/trace.ts';
 import { cause, crash, describeMessage, describePage, play, repair, sentTo, start, stop } from './play.ts';
 import type { Event, Script } from './recording.ts';
 
@@ -233,6 +234,8 @@ async function expectMails({ mails: expected, other, ...script }: Story): Promis
   const faults = script.events.filter(([, act]) => typeof act === 'function');
   const others = other ? [{ ...script, ...other, events: [...faults, ...(other.events ?? [])] }] : [];
   const { messages, recording } = await play(script, ...others);
+  const trace = checkedTrace();
+  for (const { at, text } of recording.scrapes) if (text) trace.add(at, parseSamples(text));
   const mails = sentTo('mail', messages);
   const actual = mails.map((mail, index) => {
     const [from = 0] = expected[index] ?? [];

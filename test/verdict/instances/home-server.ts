@@ -8,6 +8,7 @@ import { temporaryFile } from '../../support/temporary.ts';
 import { start, viewsOf } from '../assessing.ts';
 import { guest, network } from '../guests.ts';
 import { cluster, forward } from '../probes/cluster.ts';
+import { checkedTrace, scrapeAlerts, type Trace } from '../trace/trace.ts';
 
 const STEP_MS = 30_000;
 const STALE_AFTER_MS = 180_000;
@@ -29,6 +30,8 @@ export class HomeServer {
   nowMs = Date.parse('2027-01-01');
   verdict!: Verdict;
   readonly #stateFile = temporaryFile('state');
+  readonly #startMs = this.nowMs;
+  readonly #trace: Trace;
   #limits: Limits | undefined;
   readonly #changes = new Map<string, object>();
   #assessment: ReturnType<typeof start>;
@@ -36,7 +39,8 @@ export class HomeServer {
   #passedAtMs = 0;
   #open = new Map<string, string>();
 
-  constructor(limits?: Limits) {
+  constructor(limits?: Limits, trace = checkedTrace()) {
+    this.#trace = trace;
     this.#limits = limits;
     this.#assessment = start(this.#stateFile, undefined, [], limits);
     for (const name of this.names) this.start(name, { lastUsedAt: this.nowMs / 1000 - 86_400 });
@@ -102,6 +106,7 @@ export class HomeServer {
     for (let passedMs = 0; passedMs < 60_000 * minutes; passedMs += stepMs) {
       this.nowMs += stepMs;
       this.verdict = this.#assessment.update(this.#read(), this.nowMs).verdict;
+      this.#trace.add((this.nowMs - this.#startMs) / 1000, scrapeAlerts(this.#assessment));
       this.#notify();
     }
     return this.messages.slice(count);
