@@ -1,5 +1,6 @@
 import { groupBy } from '../engine/list-at.ts';
 import type { ThingKind } from '../model/things.ts';
+import { timing } from '../model/timing.ts';
 import { type Finding, isLostClusterQuorum, rankOf } from './finding.ts';
 
 interface CauseOptions<F> {
@@ -36,14 +37,11 @@ export function findDirectCauses<F extends Finding>(
   return directCauses;
 }
 
-/** The sources notice the loss of the servers at different times. */
-const MAX_LEAD_MS = 120_000;
-
 /** Older faults keep their incidents, and so do those of rackwatch, and those of the hardware, which may be the reason. */
 function belongsTo(outage: Finding, finding: Finding): boolean {
   const { check, part, sinceMs = Number.POSITIVE_INFINITY, state, subject } = finding;
   if (finding === outage || state === 'info' || check === 'ProbeFailing') return false;
-  if (sinceMs < (outage.sinceMs ?? 0) - MAX_LEAD_MS) return false;
+  if (sinceMs < (outage.sinceMs ?? 0) - timing.finding.effectLead) return false;
   if (isLostClusterQuorum(outage)) return needsLostDaemons(outage, finding);
   return !['hardware', 'watching'].includes(part) || ['server', 'target', 'collector'].includes(subject.kind);
 }

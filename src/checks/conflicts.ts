@@ -1,8 +1,9 @@
 import type { FactsOf, FactsView } from '../engine/insight.ts';
+import { timing } from '../model/timing.ts';
 import type { WatchedTarget } from './check.ts';
 import type { Finding } from './finding.ts';
 import { targetsOf } from './missing-input.ts';
-import { NEXT_READ_MS, type Settling } from './settling.ts';
+import type { Settling } from './settling.ts';
 
 /** The target that reported one side of a conflict. */
 export type Side = readonly [source: FactsOf<object>, target: string];
@@ -26,8 +27,8 @@ export const ifTwoSidesRepeat =
       .sort((a, b) => a - b);
     return ageSeconds === undefined
       ? undefined
-      : { afterMs: NEXT_READ_MS, ageSeconds, state: 'info', needsAnswers: true };
+      : { afterMs: timing.finding.nextRead, ageSeconds, state: 'info', needsAnswers: true };
   };
 
 const hasOnlyFirstAnswer = ({ ageSeconds, watchedMs }: WatchedTarget): boolean =>
-  watchedMs - 1000 * ageSeconds < NEXT_READ_MS;
+  watchedMs - 1000 * ageSeconds < timing.finding.nextRead;

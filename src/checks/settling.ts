@@ -1,6 +1,7 @@
 import { currentList } from '../model/known-list.ts';
 import { oncePerView } from '../model/once-per-view.ts';
 import type { Thing } from '../model/things.ts';
+import { timing } from '../model/timing.ts';
 import { changesInstance, lxdFacts } from '../sources/lxd/facts.ts';
 import { ovnFacts } from '../sources/ovn/facts.ts';
 import type { CheckInput, WatchedTarget } from './check.ts';
@@ -42,18 +43,9 @@ export const ifItIsStuck = (seconds: number): Settling =>
     hasPast ? { afterMs: 1000 * seconds, state: 'info', includesEffects: true } : undefined,
   );
 
-/** Time from the start of an instance until its services answer. */
-export const BOOT_MS = 120_000;
-
-/** Distinguishes another read from the same one, whose time is only known within some milliseconds. */
-export const NEXT_READ_MS = 200;
-
 /** A finding that rests on a `timeout` is `unknown` until a later read finds it again. */
 export const ifItRepeats: Settling = ({ timeout }) =>
-  timeout && { afterMs: NEXT_READ_MS, ageSeconds: timeout.ageSeconds ?? 0, state: 'unknown' };
-
-/** Time in which a change reaches all layers: LXD or Incus, OVN with its tunnels, the routers, and Ceph. */
-const SETTLE_MS = 30_000;
+  timeout && { afterMs: timing.finding.nextRead, ageSeconds: timeout.ageSeconds ?? 0, state: 'unknown' };
 
 /** OVN shows the deletion of a network or a forward before LXD reports it. */
 const observeWork = oncePerView((facts) => {
@@ -74,11 +66,11 @@ const isListPending = ({ isBeingRead, target, up }: WatchedTarget): boolean =>
  */
 export const afterAChange: Settling = ({ oldEvidence }, { facts, hasPast, nowMs, previous, targets }) => {
   const { ageSeconds, isRunning, lastChangeAtMs } = observeWork(facts);
-  const isWorking = isRunning || nowMs - 1000 * ageSeconds - lastChangeAtMs < SETTLE_MS;
+  const isWorking = isRunning || nowMs - 1000 * ageSeconds - lastChangeAtMs < timing.finding.afterChange;
   // Old facts of one layer may be from before a change.
   const mayBeOld = oldEvidence || targetsOf({ targets }, lxdFacts).some(isListPending);
   if (!hasPast || !(isWorking || mayBeOld || previous?.isForChange)) return undefined;
-  return { afterMs: SETTLE_MS, ageSeconds, state: 'info', isForChange: true, includesEffects: true };
+  return { afterMs: timing.finding.afterChange, ageSeconds, state: 'info', isForChange: true, includesEffects: true };
 };
 
 /** Limits a reason to some of the things of a check. */

@@ -22,3 +22,13 @@ export const durationMsOf = (duration: string): number =>
     (sum, [, count, unit]) => sum + Number(count) * unitMs[unit as keyof typeof unitMs],
     0,
   );
+
+/** The reverse of `durationMsOf`, rounded up to seconds: `2m30s`. */
+export function formatDuration(ms: number): string {
+  const minutes = Math.floor(ms / MINUTE_MS);
+  const parts = { h: Math.floor(minutes / 60), m: minutes % 60, s: Math.ceil((ms % MINUTE_MS) / 1000) };
+  return Object.entries(parts)
+    .filter(([, count]) => count > 0)
+    .map(([unit, count]) => `${count}${unit}`)
+    .join('');
+}

@@ -1,17 +1,14 @@
 import type { FactsView } from '../engine/insight.ts';
-import { MINUTE_MS } from '../engine/units.ts';
 import { lxdFacts } from '../sources/lxd/facts.ts';
 import { changeInstances } from './changed-facts.ts';
 import { instanceName } from './index-of-instances.ts';
 import { knownList } from './known-list.ts';
-
-/** Covers the shutdown of a guest, in which systemd waits 90 s for each service that does not end. */
-export const MAX_START_MS = 5 * MINUTE_MS;
+import { timing } from './timing.ts';
 
 /** Sets `hangingStart`. In the middle of a restart, an instance looks as if a user had stopped it. */
 export function withHangingStarts(facts: FactsView, nowMs: number): FactsView {
   const hanging = knownList(facts, lxdFacts, 'starts')?.filter(
-    ({ startedAt }) => nowMs - 1000 * startedAt > MAX_START_MS,
+    ({ startedAt }) => nowMs - 1000 * startedAt > timing.instance.maxStart,
   );
   if (!hanging?.length) return facts;
   const byName = new Map(hanging.map((start) => [start.instance, start]));

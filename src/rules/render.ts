@@ -7,6 +7,8 @@ import { heldAcceptances } from '../checks/recordings.ts';
 import type { Limits } from '../checks/template.ts';
 import { type Recording, type RenderContext, render } from '../checks/template.ts';
 import { explainedAlerts } from '../checks/watching/outage.ts';
+import { formatDuration } from '../engine/units.ts';
+import { timing } from '../model/timing.ts';
 import { type AnnotationSettings, renderAnnotations } from './annotations.ts';
 import { alertFiles, type RecordingFile } from './files.ts';
 import { selectFindings } from './finding-rules.ts';
@@ -96,7 +98,10 @@ function renderAlert(fault: FaultDefinition, settings: RuleSettings, fileContext
   const {
     comment = [],
     component,
-    keepFiringFor = [hasFindings(fault) ? '3m' : '5m', undefined],
+    keepFiringFor = [
+      formatDuration(hasFindings(fault) ? timing.rules.keepFindingFiring : timing.rules.keepPromqlFiring),
+      undefined,
+    ],
     labels,
     severity,
   } = alert;

@@ -3,13 +3,13 @@ import { needsEvidence } from '../checks/evidence.ts';
 import type { DatedFinding } from '../checks/finding.ts';
 import type { TargetView } from '../engine/target.ts';
 import { HOUR_MS } from '../engine/units.ts';
+import { timing } from '../model/timing.ts';
 import { Recoveries } from './acceptances/recoveries.ts';
 import { EndedAlerts } from './alerts/ended-alerts.ts';
 import type { Sightings } from './evidence/evidence.ts';
 import { restoreCounts, storeCounts } from './files/stored-counts.ts';
 import type { StoredVerdict } from './files/verdict-format.ts';
 import { Outages } from './outages/outages.ts';
-import { SAME_EVENT_MS } from './start-times.ts';
 import { allFindingsOf, findingsOf, type PreviousVerdict, shiftVerdict, type Verdict } from './verdict.ts';
 
 /** What one verdict passes on to the next, also across a restart or a reload. */
@@ -33,14 +33,14 @@ export class Continuity {
     if (!stored) return;
     const absentMs = nowMs - stored.atMs;
     // After a long absence, a second sighting is no proof that a fault has lasted.
-    const mayContinue = ({ isUnconfirmed }: DatedFinding) => !isUnconfirmed || absentMs <= SAME_EVENT_MS;
+    const mayContinue = ({ isUnconfirmed }: DatedFinding) => !isUnconfirmed || absentMs <= timing.startup.maxGap;
     const parts = stored.verdict.parts.map((part) => ({ ...part, findings: part.findings.filter(mayContinue) }));
     this.verdict = { ...stored.verdict, parts, switchedOff: stored.switchedOff, atMs: stored.atMs, isStored: true };
     // A host without a battery boots in the past, until it has set its clock.
     if (absentMs < -HOUR_MS) this.verdict = shiftVerdict(this.verdict, absentMs);
     else this.#storedStarts = new Set(this.findings.map(({ sinceMs }) => sinceMs));
     const { list = [], waits = [] } = stored.outages ?? {};
-    this.outages = new Outages({ list, waits: absentMs <= SAME_EVENT_MS ? waits : [] }, this.findings);
+    this.outages = new Outages({ list, waits: absentMs <= timing.startup.maxGap ? waits : [] }, this.findings);
     if (absentMs < HOUR_MS) this.endedAlerts = new EndedAlerts(stored.endedAlerts, nowMs);
     this.recoveries = new Recoveries(stored.recoveries);
     if (absentMs < 0) this.outages.followClock(absentMs);

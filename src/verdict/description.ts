@@ -3,8 +3,8 @@ import { faultsByName, fillIn } from '../checks/index.ts';
 import { withoutDefaultProject } from '../checks/lone-project.ts';
 import { groupBy } from '../engine/list-at.ts';
 import type { StepKind } from '../model/paths/path.ts';
+import { timing } from '../model/timing.ts';
 import { describeGroup, groupEffects, isOutage } from './clauses.ts';
-import { SAME_EVENT_MS } from './start-times.ts';
 import { type Availability, isLostInstance } from './states/availability.ts';
 
 /** What has happened in an incident. */
@@ -71,7 +71,7 @@ const firstStartOf = (findings: readonly DatedFinding[]): number =>
 function startOf({ causes, effects }: Story): number {
   const causedAtMs = firstStartOf(causes);
   const brokenAtMs = firstStartOf([...causes, ...effects].filter(isOutage));
-  return Number.isFinite(brokenAtMs) && brokenAtMs - causedAtMs > SAME_EVENT_MS ? brokenAtMs : causedAtMs;
+  return Number.isFinite(brokenAtMs) && brokenAtMs - causedAtMs > timing.finding.sameEvent ? brokenAtMs : causedAtMs;
 }
 
 /** The instances behind a cut path have no findings, so a clause of their own counts them. */

@@ -1,9 +1,9 @@
 import { affectsState, type DatedFinding, findingKey, rankOf, type VerdictState, worst } from '../checks/finding.ts';
 import type { ClusterPart } from '../engine/cluster-part.ts';
 import { groupBy, listAt } from '../engine/list-at.ts';
+import { timing } from '../model/timing.ts';
 import { faultKey } from './clauses.ts';
 import { type Description, describeIncident, type Story } from './description.ts';
-import { SAME_EVENT_MS } from './start-times.ts';
 import { type Availability, isLostInstance } from './states/availability.ts';
 
 /** A finding without a cause, or equal ones that have caused one outage, together with all that follows from them. */
@@ -140,9 +140,6 @@ export function groupIncidents(incidents: readonly Incident[]): readonly Inciden
 
 const isUnexplained = ({ cause, state }: Incident): boolean => state === 'broken' && cause.subject.kind === 'probe';
 
-/** A probe fails up to a round and its timeouts after its cause. */
-const MAX_LEAD_MS = 90_000;
-
 const findCoincident = ({ sinceMs }: Incident, all: readonly Incident[]): Incident | undefined =>
   all.find(
     ({ cause, findings, sinceMs: otherMs }) =>
@@ -150,8 +147,8 @@ const findCoincident = ({ sinceMs }: Incident, all: readonly Incident[]): Incide
       !cause.isPending &&
       !cause.isUnconfirmed &&
       findings.some(({ part }) => part !== 'watching') &&
-      otherMs > sinceMs - MAX_LEAD_MS &&
-      otherMs < sinceMs + SAME_EVENT_MS,
+      otherMs > sinceMs - timing.incident.effectLead &&
+      otherMs < sinceMs + timing.finding.sameEvent,
   );
 
 function worstIncidentFirst(a: Incident, b: Incident): number {

@@ -1,17 +1,14 @@
 import type { CheckInput } from '../checks/check.ts';
 import { type DatedFinding, isAbsence } from '../checks/finding.ts';
 import type { FactsView } from '../engine/insight.ts';
-import { HOUR_MS } from '../engine/units.ts';
 import { viewCluster } from '../model/cluster-view.ts';
 import { instancesByName } from '../model/index-of-instances.ts';
 import { isLeftByServer } from '../model/instances.ts';
 import { isAway } from '../model/lasting/stopped-instances.ts';
 import { thingId } from '../model/things.ts';
+import { timing } from '../model/timing.ts';
 
 /* A reboot hides older faults without repairing them. If their alerts and acceptances ended, they would notify again. */
-
-/** A server that stays away for longer must not keep alerts firing that nobody can accept. */
-const MAX_REBOOT_MS = HOUR_MS;
 
 /** Whether the finding is about an instance that its server has yet to start. */
 export function awaitsAutostart({ mayBeRequested, name }: DatedFinding, facts: FactsView): boolean {
@@ -27,7 +24,7 @@ export const listRebootSigns = (
   findings.filter(
     (one) =>
       (one.silence || (isAbsence(one) && one.planned !== 'running') || awaitsAutostart(one, facts)) &&
-      nowMs - one.sinceMs < MAX_REBOOT_MS,
+      nowMs - one.sinceMs < timing.reboot.max,
   );
 
 /** Returns a test of whether a reboot keeps rackwatch from seeing an older fault. */

@@ -2,9 +2,7 @@ import type { DatedFinding, Finding } from '../checks/finding.ts';
 import { affectsState, findingKey, isAbsence, isWorse, lacksCollector } from '../checks/finding.ts';
 import { groupBy } from '../engine/list-at.ts';
 import { merge } from '../engine/merge.ts';
-
-/** Sources notice one event at different times. Faults that start within this time can become one entry. */
-export const SAME_EVENT_MS = 180_000;
+import { timing } from '../model/timing.ts';
 
 /** What the start times need of the last verdict. */
 interface Past {
@@ -82,7 +80,7 @@ export function withFirstSigns(
     if (!isSettled(finding) || finding.state === 'unknown' || finding.wait) return finding;
     const signs = [...(effects.get(finding.key) ?? []), ...((isAbsence(finding) && absences.get(finding.thing)) || [])];
     const sinceMs = signs
-      .filter((sign) => finding.sinceMs - sign.sinceMs <= SAME_EVENT_MS || (sign.planned && finding.planned))
+      .filter((sign) => finding.sinceMs - sign.sinceMs <= timing.finding.sameEvent || (sign.planned && finding.planned))
       .reduce((first, sign) => Math.min(first, sign.sinceMs), finding.sinceMs);
     return sinceMs === finding.sinceMs ? finding : { ...finding, sinceMs };
   });

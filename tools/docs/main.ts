@@ -3,6 +3,7 @@ import type { z } from 'zod';
 import { sources } from '../../src/sources/index.ts';
 import { describeCommands } from './command-reference.ts';
 import { describeConfig, jsonSchema } from './config-reference.ts';
+import { withDelayTable } from './delay-table.ts';
 import { root, updateFiles } from './generated-files.ts';
 import { describeErrors, describeInsights, describeOwnMetrics, describeSource } from './metric-reference.ts';
 import { withScrapeJob } from './scrape-job.ts';
@@ -17,6 +18,7 @@ function* generateFiles(): Generator<[file: string, text: string]> {
   yield ['src/config/rackwatch.schema.json', jsonSchema()];
   yield ['docs/command-line.md', describeCommands()];
   yield ['docs/metrics.md', withSourceTable(readFileSync(`${root}docs/metrics.md`, 'utf8'))];
+  yield ['docs/delays.md', withDelayTable(readFileSync(`${root}docs/delays.md`, 'utf8'))];
   yield ['README.md', withScrapeJob(readFileSync(`${root}README.md`, 'utf8'))];
   yield ['docs/sources.md', withExamples(readFileSync(`${root}docs/sources.md`, 'utf8'))];
 }

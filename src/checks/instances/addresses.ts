@@ -15,11 +15,12 @@ import { hasInnerAddress, lacksLease, listPorts, type Port } from '../../model/s
 import { strandedPorts } from '../../model/stranded-ports.ts';
 import { partOf, type Thing, thingId } from '../../model/things.ts';
 import { dnsThing } from '../../model/things-of-facts.ts';
+import { timing } from '../../model/timing.ts';
 import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import type { CheckContext, CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfCheck, mutedWithMember } from '../definition.ts';
 import type { Fault, Wait } from '../finding.ts';
-import { BOOT_MS, waitsAtMost } from '../settling.ts';
+import { waitsAtMost } from '../settling.ts';
 import { template } from '../template.ts';
 import { networkIds, ofSegmentOr, type PortFault, portThing, withSegmentFaults } from './port-faults.ts';
 
@@ -156,7 +157,7 @@ function waitOf({ keys, kind }: Thing, sinceMs: number, input: CheckInput): Wait
   const { instance } = port;
   // Negative after a restart during the wait. The agent of a virtual machine can take minutes to report at all.
   const uptimeMs = sinceMs - startOf(instance);
-  const bootMs = uptimeMs < longestMs ? Math.min(BOOT_MS + Math.max(0, -uptimeMs), longestMs) : 0;
+  const bootMs = uptimeMs < longestMs ? Math.min(timing.finding.serviceStart + Math.max(0, -uptimeMs), longestMs) : 0;
   const afterMs = Math.max(bootMs, RECHECK_MS + Math.max(0, latestLossOf(instance, input) - sinceMs));
   const ageMs = instance.reportsAddresses ? addressAgeMs(instance, input) : input.nowMs - sinceMs;
   return { afterMs, ageSeconds: ageMs / 1000, state: 'info' };

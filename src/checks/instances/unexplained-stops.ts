@@ -1,5 +1,5 @@
 import { knownInstances } from '../../model/index-of-instances.ts';
-import { SHORT_STOP_MS, UNEXPLAINED_STOP_MS } from '../../model/lasting/stopped-instances.ts';
+import { timing } from '../../model/timing.ts';
 import type { CheckInput } from '../check.ts';
 import { defineFault, mutedWithMember } from '../definition.ts';
 import type { Fault } from '../finding.ts';
@@ -13,7 +13,7 @@ const findUnexplainedStops = ({ facts, nowMs }: CheckInput): readonly Fault[] =>
     .filter(({ hangingStart, stopReason }) => stopReason === 'unknown' && !hangingStart)
     .map((instance) => {
       const fields = instanceFields(instance);
-      const isNote = nowMs - (instance.stoppedAtMs ?? nowMs) >= UNEXPLAINED_STOP_MS;
+      const isNote = nowMs - (instance.stoppedAtMs ?? nowMs) >= timing.instance.forgetStop;
       return {
         ...fields,
         // A later failure of its server must not pass for the reason.
@@ -33,7 +33,7 @@ export const instanceStopUnexplained = defineFault({
   action: 'If the stop was not intended, start NAME',
   command: commandToStart,
   collectors: ['instances'],
-  settles: [ifItLasts(SHORT_STOP_MS / 1000)],
+  settles: [ifItLasts(timing.instance.shortStop / 1000)],
   check: { part: 'instances', find: findUnexplainedStops },
   alert: {
     file: 'lxd',

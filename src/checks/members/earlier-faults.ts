@@ -1,15 +1,14 @@
+import { timing } from '../../model/timing.ts';
 import type { CheckContext, CheckInput } from '../check.ts';
 import { type FindingId, findingKey } from '../finding.ts';
-
-/** The sources are read at different times, so an effect of an evacuation may be seen before the evacuation. */
-const MAX_LEAD_MS = 120_000;
 
 /** Returns a test of whether a thing was already out of service for a reason other than this server. */
 export function findEarlierFaults({ nowMs, previousFindings = [] }: Pick<CheckInput, 'nowMs' | 'previousFindings'>) {
   const earlier = new Map(
     previousFindings
       .filter(
-        ({ isOutOfService, sinceMs, state }) => isOutOfService && state !== 'unknown' && nowMs - sinceMs > MAX_LEAD_MS,
+        ({ isOutOfService, sinceMs, state }) =>
+          isOutOfService && state !== 'unknown' && nowMs - sinceMs > timing.finding.effectLead,
       )
       .map((finding) => [finding.key, finding]),
   );

@@ -3,6 +3,7 @@ import { listAt } from '../../engine/list-at.ts';
 import { currentList, knownList } from '../../model/known-list.ts';
 import { chassisBehind, MAX_CONFIRMATION_DELAY_SECONDS } from '../../model/services/gateways.ts';
 import { thingOf } from '../../model/things.ts';
+import { timing } from '../../model/timing.ts';
 import { currentVswitches } from '../../model/uplinks.ts';
 import { ovnFacts, type VswitchFacts } from '../../sources/ovn/facts.ts';
 import { forEachTarget } from '../check.ts';
@@ -13,7 +14,7 @@ import { enumerate, type Fault, ofMember } from '../finding.ts';
 import { amountLimit, inWords } from '../limit.ts';
 import { untilWatched } from '../missing-input.ts';
 import { heldAs } from '../recordings.ts';
-import { ifItRepeats, NEXT_READ_MS } from '../settling.ts';
+import { ifItRepeats } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
 import { noVswitch } from './datapath.ts';
 import { listServersWithoutQuorum } from './ovn-databases.ts';
@@ -126,7 +127,7 @@ const ovnSystemIdShared = defineFault({
   check: {
     part: 'network',
     // The hosts overwrite the row between two reads.
-    lacksInput: untilWatched(ovnFacts, NEXT_READ_MS),
+    lacksInput: untilWatched(ovnFacts, timing.finding.nextRead),
     find: ({ facts }) =>
       [...hostsBySystemId(facts)]
         .filter(([, hosts]) => hosts.length > 1)

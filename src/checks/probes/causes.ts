@@ -19,6 +19,7 @@ import { mappingsOf } from '../../model/probes/published.ts';
 import { servedCertificateThing } from '../../model/served-certificates.ts';
 import { type Thing, thingOf } from '../../model/things.ts';
 import { dnsThing, instanceThing, programThing } from '../../model/things-of-facts.ts';
+import { timing } from '../../model/timing.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import type { CheckContext } from '../check.ts';
 import { asConfirmed } from '../confirmation.ts';
@@ -38,9 +39,6 @@ interface Evidence {
   /** The ways through the routers on which a probe passes. */
   readonly openWays: ReadonlySet<string>;
 }
-
-/** The sources are read at different times, so a fault may be seen before the last success of a probe. */
-const MAX_LEAD_MS = 60_000;
 
 /** A router notices the loss of a peer after its hold time, which is three minutes by default. */
 const MAX_LAG_MS = 300_000;
@@ -120,7 +118,7 @@ function listCauses(evidence: Evidence, probe: PlacedProbe): readonly Finding[] 
   ];
   if (!failure) return [...byInstance.flat(), ...ofAddress];
   // A fault with which the probe has passed for a while must not hide a new outage.
-  const fitsInTime = (finding: Finding) => startOf(evidence, finding) > passedAtMs - MAX_LEAD_MS;
+  const fitsInTime = (finding: Finding) => startOf(evidence, finding) > passedAtMs - timing.finding.probeLead;
   if (failure.step === 'resolve') return findings.filter((one) => stopsNames(one, probe.host));
   if (failure.step === 'certificate')
     return probe.certificate ? about(servedCertificateThing(probe.certificate)).filter(isOutage) : [];
@@ -140,7 +138,9 @@ function listSuspects(evidence: Evidence, probe: PlacedProbe, episode: readonly 
     const lagMs = startOf(evidence, one) - failedAtMs(evidence, probe);
     // A duplicate address only takes the traffic when its other holder answers ARP first.
     const mayActLate = one.check === 'InstanceAddressDuplicate' && isOpenOutage(evidence, one);
-    return ((mayActLate || lagMs > -MAX_LEAD_MS) && lagMs < MAX_LAG_MS) || known?.cause?.thing === one.thing;
+    return (
+      ((mayActLate || lagMs > -timing.finding.probeLead) && lagMs < MAX_LAG_MS) || known?.cause?.thing === one.thing
+    );
   };
   const isSuspect = (one: Finding) => one.part !== 'watching' && !isPlanned(one) && fitsInTime(one);
   const ofSteps = (steps: readonly Step[]) =>

@@ -4,6 +4,7 @@ import type { PlacedProbe } from '../../model/probes/probes.ts';
 import { listProbes, reasonOf } from '../../model/probes/probes.ts';
 import { probeTargets } from '../../model/probes/targets.ts';
 import { partOf, thingId, thingOf } from '../../model/things.ts';
+import { timing } from '../../model/timing.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { LOSS_ROUNDS, probesFacts } from '../../sources/probes/facts.ts';
 import { servedBy } from '../affected-instances.ts';
@@ -12,7 +13,6 @@ import { enumerate, type Fault, type Finding, type NamedFault, plural } from '..
 import { countLimit } from '../limit.ts';
 import { maxAgeMsOf } from '../missing-input.ts';
 import type { Settling } from '../settling.ts';
-import { BOOT_MS, NEXT_READ_MS } from '../settling.ts';
 import { findSilentServers } from '../watching/silent-servers.ts';
 import { isPlanned, prepareCauses } from './causes.ts';
 import { groupByStart } from './episodes.ts';
@@ -25,7 +25,12 @@ export const maxLosses = countLimit(
 );
 
 const bootEndOf = ({ instances }: PlacedProbe): number =>
-  Math.max(0, ...instances.map(({ lastUsedAt }) => (lastUsedAt === undefined ? 0 : 1000 * lastUsedAt + BOOT_MS)));
+  Math.max(
+    0,
+    ...instances.map(({ lastUsedAt }) =>
+      lastUsedAt === undefined ? 0 : 1000 * lastUsedAt + timing.finding.serviceStart,
+    ),
+  );
 
 /** A round that starts later confirms a failure. The last one may be from before a repair, or an instance may boot. */
 export const inALaterRound: Settling = ({ thing }, circumstances) => {
@@ -33,8 +38,8 @@ export const inALaterRound: Settling = ({ thing }, circumstances) => {
   const probe = listProbes(circumstances).find((one) => one.thing.id === thing);
   if (!probe || !(hasPast || previous)) return undefined;
   const { ageSeconds, passedAtMs = 0 } = probe;
-  const isBooting = bootEndOf(probe) > Math.max(nowMs - 1000 * ageSeconds, passedAtMs + BOOT_MS);
-  return { afterMs: isBooting ? BOOT_MS : NEXT_READ_MS, ageSeconds, state: 'info' };
+  const isBooting = bootEndOf(probe) > Math.max(nowMs - 1000 * ageSeconds, passedAtMs + timing.finding.serviceStart);
+  return { afterMs: isBooting ? timing.finding.serviceStart : timing.finding.nextRead, ageSeconds, state: 'info' };
 };
 
 const LOSING = 'services keep losing requests';

@@ -1,3 +1,5 @@
+import { formatDuration, MINUTE_MS } from '../../engine/units.ts';
+import { timing } from '../../model/timing.ts';
 import { defineFault } from '../definition.ts';
 import { onProcess, perFile, RANK, recorded } from '../recordings.ts';
 import { cluster, promql, type Text, template } from '../template.ts';
@@ -20,7 +22,7 @@ const speaker = recorded(
     ${best} and ${SPEAKER}
     or on (${cluster}, sources) topk by (${cluster}, sources) (1, ${best})
     or on (${cluster}, sources) (${SPEAKER} unless ${onProcess} ${RANK} > 0)
-    and on (${cluster}, job) (${RANK} == 0 or last_over_time(up[5m]) unless ${onProcess} rackwatch_build_info)
+    and on (${cluster}, job) (${RANK} == 0 or last_over_time(up[${formatDuration(timing.rules.keepDuringRestart)}]) unless ${onProcess} rackwatch_build_info)
   `,
   ['The one replica that reports outages. It keeps that task until another one is better, also while it is absent.'],
 );
@@ -94,7 +96,10 @@ export const outage = defineFault({
       "outage, so that Alertmanager's stock inhibition rules don't let one outage mute another. Your own values take precedence.",
     ],
     expr: announced,
-    keepFiringFor: ['1m', 'shorter than usual, because the recording rules keep the outage while rackwatch is down'],
+    keepFiringFor: [
+      `${timing.rules.keepOutageFiring / MINUTE_MS}m`,
+      'shorter than usual, because the recording rules keep the outage while rackwatch is down',
+    ],
     labels: { severity: '{{ $labels.severity }}', ...distinctLabels },
     summary: ofOutage('{{ .Labels.title }}'),
     description: ofOutage(

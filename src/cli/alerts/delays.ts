@@ -1,9 +1,7 @@
 import type { FaultDefinition } from '../../checks/definition.ts';
 import type { Limits } from '../../checks/template.ts';
-import { durationMsOf, MINUTE_MS } from '../../engine/units.ts';
-import { SHORT_STOP_MS } from '../../model/lasting/stopped-instances.ts';
-import { CONFIRMATION_MS } from '../../verdict/alerts/finding-alerts.ts';
-import { CONFIRM_MS } from '../../verdict/outages/outage.ts';
+import { durationMsOf, formatDuration } from '../../engine/units.ts';
+import { timing } from '../../model/timing.ts';
 
 /* The time from the start of a fault to its alert. `isDue` in src/verdict/alerts/finding-alerts.ts decides when `for` begins. */
 
@@ -20,7 +18,7 @@ export function describeDelay(fault: FaultDefinition, ruleDelay: string | undefi
   if (fixedMs > 0 && !ruleDelay) return `${formatDuration(fixedMs)} in rackwatch`;
   if (fixedMs > 0) return `${plus(fixedMs)} (${formatDuration(fixedMs)} in rackwatch, then ${ruleDelay} in the rule)`;
   if (fault.name === 'InstanceDown' && !limits.delayOf(fault.name))
-    return `${usual}, or ${plus(SHORT_STOP_MS)} if the stop may have been requested`;
+    return `${usual}, or ${plus(timing.instance.shortStop)} if the stop may have been requested`;
   const extraMs =
     confirmationMsOf(fault, limits) - durationMsOf(limits.delayOf(fault.name) ?? fault.alert.for?.[0] ?? '');
   return extraMs > 0 ? `${usual}, or up to ${plus(extraMs)} while rackwatch confirms the fault` : usual;
@@ -28,8 +26,8 @@ export function describeDelay(fault: FaultDefinition, ruleDelay: string | undefi
 
 /** The time that always passes before `for` begins. */
 function fixedWaitMsOf({ alert, name }: FaultDefinition, limits: Limits): number {
-  if (name === 'Outage') return CONFIRM_MS;
-  if (name === 'InstanceStopUnexplained' && !limits.delayOf(name)) return SHORT_STOP_MS;
+  if (name === 'Outage') return timing.outage.for;
+  if (name === 'InstanceStopUnexplained' && !limits.delayOf(name)) return timing.instance.shortStop;
   return alert.checkDelayMs ?? 0;
 }
 
@@ -39,14 +37,5 @@ function confirmationMsOf({ settles = [] }: FaultDefinition, limits: Limits): nu
     typeof maxSeconds === 'number' ? maxSeconds : limits.of(maxSeconds),
   );
   const longestMs = 1000 * Math.max(0, ...seconds);
-  return longestMs > 0 ? longestMs + CONFIRMATION_MS : 0;
-}
-
-function formatDuration(ms: number): string {
-  const minutes = Math.floor(ms / MINUTE_MS);
-  const parts = { h: Math.floor(minutes / 60), m: minutes % 60, s: Math.ceil((ms % MINUTE_MS) / 1000) };
-  return Object.entries(parts)
-    .filter(([, count]) => count > 0)
-    .map(([unit, count]) => `${count}${unit}`)
-    .join('');
+  return longestMs > 0 ? longestMs + timing.alert.confirmingRead : 0;
 }

@@ -1,19 +1,14 @@
 import type { HasSeen } from '../../engine/insight.ts';
-import { HOUR_MS, MINUTE_MS } from '../../engine/units.ts';
 import type { ProbeResult } from '../../sources/probes/facts.ts';
+import { timing } from '../timing.ts';
 
 /*
  * Decides which instances, ports and addresses are expected although nobody has declared them: those that have worked
  * for an hour. A requested stop ends that for the instance, and only suspends it for its ports and addresses.
  */
 
-export const LASTING_MS = HOUR_MS;
-
-/** A lost round or a restart of the service does not end the work of a port. */
-const MAX_INTERRUPTION_MS = 2 * MINUTE_MS;
-
 export const hasJustPassed = ({ passedAtMs }: Pick<ProbeResult, 'passedAtMs'>, atMs: number): boolean =>
-  passedAtMs !== undefined && atMs - passedAtMs < MAX_INTERRUPTION_MS;
+  passedAtMs !== undefined && atMs - passedAtMs < timing.instance.maxGap;
 
 /** Where the entries are stored, with a kind for each value of `hasLasted`. */
 export const lastingStore = { source: 'rackwatch', target: '', lasted: 'lasted', unproven: 'unproven' } as const;
@@ -75,8 +70,13 @@ function advanceAge(known: Entry | undefined, subject: Subject, nowMs: number): 
   const entry = isVoid ? blank : known;
   if (works === undefined || entry?.hasLasted) return entry;
   if (!works) return blank;
-  const sinceMs = ageMs === undefined ? (entry?.sinceMs ?? nowMs) : nowMs - Math.min(ageMs, LASTING_MS);
-  return { hasLasted: nowMs - sinceMs >= LASTING_MS, sinceMs: Math.max(Math.round(sinceMs), releasedAtMs), scope };
+  const sinceMs =
+    ageMs === undefined ? (entry?.sinceMs ?? nowMs) : nowMs - Math.min(ageMs, timing.instance.established);
+  return {
+    hasLasted: nowMs - sinceMs >= timing.instance.established,
+    sinceMs: Math.max(Math.round(sinceMs), releasedAtMs),
+    scope,
+  };
 }
 
 /** False for a thing without an entry, because earlier releases expect all that they have seen. */

@@ -1,12 +1,12 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { DAY_MS, MINUTE_MS } from '../../engine/units.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { changeInstances } from '../changed-facts.ts';
 import { type ClusterView, viewCluster } from '../cluster-view.ts';
 import { isAllowedToStop, switchesOff } from '../exceptions.ts';
 import { isInService, wasStopped } from '../instances.ts';
 import { memberThatMoves } from '../maintenance.ts';
-import { advance, type Entry, LASTING_MS } from './lasting.ts';
+import { timing } from '../timing.ts';
+import { advance, type Entry } from './lasting.ts';
 
 /** What was learned about the instances while they ran. */
 export interface Past {
@@ -23,19 +23,14 @@ export interface Past {
   readonly reportsUnexplained: boolean;
 }
 
-/** A backup or a move stops a container for a minute or two. */
-export const SHORT_STOP_MS = 4 * MINUTE_MS;
-
-/** An owner who leaves an instance stopped for a day after the warning probably wants it that way. */
-export const UNEXPLAINED_STOP_MS = DAY_MS;
-
 /** Judges the stopped instances for which rackwatch saw no request: sets `isExpected`, `isDormant` and `stopReason`. */
 export function withExpectations(facts: FactsView, past: Past, nowMs: number): FactsView {
   return changeInstances(facts, (instance) => {
     const { lastPowerRunning, requestedStopAtMs: releasedAtMs, state, stopReason, uuid } = instance;
     if (isUnexplained(instance, past, facts)) {
       const stoppedAtMs = past.stoppedSince(instance) ?? nowMs;
-      const isExpected = nowMs - stoppedAtMs >= SHORT_STOP_MS && nowMs - stoppedAtMs < UNEXPLAINED_STOP_MS;
+      const isExpected =
+        nowMs - stoppedAtMs >= timing.instance.shortStop && nowMs - stoppedAtMs < timing.instance.forgetStop;
       return { ...instance, stopReason: 'unknown', stoppedAtMs, isExpected };
     }
     if (state !== 'stopped' || !(lastPowerRunning || stopReason)) return instance;
@@ -79,4 +74,4 @@ export const isAway = (name: string, { maintenance = [], members = [] }: Cluster
   maintenance.some(({ member }) => member === name);
 
 const hasRunForLong = ({ lastUsedAt = Number.NEGATIVE_INFINITY, stoppedAtMs }: InstanceFacts): boolean =>
-  stoppedAtMs !== undefined && stoppedAtMs - 1000 * lastUsedAt >= LASTING_MS;
+  stoppedAtMs !== undefined && stoppedAtMs - 1000 * lastUsedAt >= timing.instance.established;

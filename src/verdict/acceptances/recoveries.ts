@@ -1,13 +1,11 @@
 import type { CheckInput } from '../../checks/check.ts';
 import { findingKey } from '../../checks/finding.ts';
-import { HOUR_MS, MINUTE_MS } from '../../engine/units.ts';
+import { MINUTE_MS } from '../../engine/units.ts';
 import { opaqueThing, type Thing } from '../../model/things.ts';
+import { timing } from '../../model/timing.ts';
 import { isSeenWorking } from '../states/seen-working.ts';
 import { allFindingsOf, type Verdict } from '../verdict.ts';
 import { isFaultOf } from './acceptance.ts';
-
-/** Long enough for a flapping service to fail again. */
-export const RECOVERY_MS = HOUR_MS;
 
 /** A longer pause between two updates is not all observed time. */
 const MAX_STEP_MS = 15 * MINUTE_MS;
@@ -29,7 +27,11 @@ export class Recoveries {
 
   /** The keys of the acceptances that can end. */
   get complete(): ReadonlySet<string> {
-    return new Set([...this.#all.values()].filter(({ healthyMs }) => healthyMs >= RECOVERY_MS).map(({ key }) => key));
+    return new Set(
+      [...this.#all.values()]
+        .filter(({ healthyMs }) => healthyMs >= timing.silence.endAfterHealthy)
+        .map(({ key }) => key),
+    );
   }
 
   update(input: CheckInput, verdict: Verdict): void {

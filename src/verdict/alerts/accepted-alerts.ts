@@ -2,11 +2,9 @@ import { type AlertSeries, seriesOfFindings } from '../../checks/alert-series.ts
 import type { CheckInput } from '../../checks/check.ts';
 import type { DatedFinding } from '../../checks/finding.ts';
 import { mutedUntilOf } from '../../checks/finding.ts';
+import { timing } from '../../model/timing.ts';
 
 export type AcceptedSeries = Pick<AlertSeries, 'alert' | 'labels'>;
-
-/** An alert can outlast its finding: a silent target keeps its samples for minutes, and counts cover up to an hour. */
-const HOLD_MS = 3_600_000;
 
 /** Tracks the series of alerts that must not fire, because all findings that they report are accepted or planned, or the alert is switched off. */
 export class AcceptedAlerts {
@@ -30,7 +28,7 @@ export class AcceptedAlerts {
         (until, finding) => Math.min(until, mutedUntilOf(finding) ?? 0),
         Number.POSITIVE_INFINITY,
       );
-      this.#series.set(key, { alert, labels, untilMs, heldUntilMs: nowMs + HOLD_MS });
+      this.#series.set(key, { alert, labels, untilMs, heldUntilMs: nowMs + timing.alert.keepSilenced });
     }
     for (const [key, { heldUntilMs, untilMs }] of this.#series)
       if (Math.min(untilMs, heldUntilMs) <= nowMs) this.#series.delete(key);

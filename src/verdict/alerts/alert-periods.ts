@@ -4,6 +4,7 @@ import type { FaultDefinition, RuleFileName } from '../../checks/definition.ts';
 import type { DatedFinding } from '../../checks/finding.ts';
 import { mutedUntilOf } from '../../checks/finding.ts';
 import { faults } from '../../checks/index.ts';
+import { timing } from '../../model/timing.ts';
 
 /** When the fault of one series of an alert began and ended, as on the pages. */
 export interface AlertPeriod extends Pick<AlertSeries, 'alert' | 'labels'> {
@@ -13,9 +14,6 @@ export interface AlertPeriod extends Pick<AlertSeries, 'alert' | 'labels'> {
   readonly toMs: number;
   readonly hasEnded: boolean;
 }
-
-/** The expression of an alert can stay true for minutes after its finding. If it lasts longer, the fault is not over. */
-const HOLD_MS = 900_000;
 
 const definitions = new Map<string, FaultDefinition>(faults.filter(hasFindings).map((fault) => [fault.name, fault]));
 
@@ -34,7 +32,7 @@ export class AlertPeriods {
     for (const [key, period] of this.#periods) {
       // A target that has not been read yet may still have the fault.
       if (!period.hasEnded) periods.set(key, { ...period, toMs: nowMs, hasEnded: !isReading });
-      else if (Math.abs(nowMs - period.toMs) < HOLD_MS) periods.set(key, period);
+      else if (Math.abs(nowMs - period.toMs) < timing.alert.keepPeriod) periods.set(key, period);
     }
     // Unconfirmed findings count, because their alert can already fire.
     const current = findings.filter((one) => !one.isPending && mutedUntilOf(one) === undefined);

@@ -1,7 +1,7 @@
 import { identityOf } from '../../checks/alert-series.ts';
 import type { DatedFinding } from '../../checks/finding.ts';
 import { faultsByName } from '../../checks/index.ts';
-import { MINUTE_MS } from '../../engine/units.ts';
+import { timing } from '../../model/timing.ts';
 import { type Ending, Endings } from '../endings.ts';
 import type { Evaluation } from '../records.ts';
 import { type Diagnosis, listDiagnoses } from './diagnoses.ts';
@@ -23,9 +23,6 @@ export interface StoredEnd {
   readonly labels: FindingSeries['labels'];
   readonly ending: Ending;
 }
-
-/** Longer than `keep_firing_for` and a scrape interval, and than the wait of the rules after a restart. */
-const HOLD_MS = 5 * MINUTE_MS;
 
 /** Follows the series of `rackwatch_alert` that have just ended, so that their closing messages can say why. */
 export class EndedAlerts {
@@ -74,7 +71,7 @@ export class EndedAlerts {
     // The sources show a repair one by one, so each update judges again.
     const endings = new Endings(input, verdict);
     for (const [key, one] of this.#ended) {
-      if (current.has(key) || input.nowMs - one.endedAtMs >= HOLD_MS) this.#ended.delete(key);
+      if (current.has(key) || input.nowMs - one.endedAtMs >= timing.alert.keepResolved) this.#ended.delete(key);
       else if (one.findings.length > 0) this.#ended.set(key, { ...one, ending: explain(one, endings) });
     }
   }

@@ -1,16 +1,12 @@
 import { type AlertSeries, followsFindings, preferOwn } from '../../checks/alert-series.ts';
 import type { FaultDefinition, RuleFileName } from '../../checks/definition.ts';
 import { faultsByName } from '../../checks/index.ts';
-import { MINUTE_MS } from '../../engine/units.ts';
-import { HOLD_MS } from '../outages/outage.ts';
+import { timing } from '../../model/timing.ts';
 import type { Explain } from './explanations.ts';
 
 export interface ExplainedSeries extends Pick<AlertSeries, 'alert' | 'labels'> {
   readonly file: RuleFileName;
 }
-
-/** The expression of an alert can stay true for minutes after its finding. */
-const HOLD_WITHOUT_FINDING_MS = 5 * MINUTE_MS;
 
 /** `rules --set` gives some to an alert with a limit. One that counts losses is not explained by a single one. */
 const mayHavePromql = (fault: FaultDefinition): boolean =>
@@ -36,11 +32,11 @@ export class ExplainedAlerts {
       if (!fault || !mayHavePromql(fault)) continue;
       const key = JSON.stringify([alert, labels]);
       const explanation = explain({ fault, labels, findings: preferOwn(fault, findings) });
-      holds.set(key, explanation ? Number.POSITIVE_INFINITY : HOLD_MS);
+      holds.set(key, explanation ? Number.POSITIVE_INFINITY : timing.alert.keepInhibited);
       const atMs = explanation === 'expected' ? (this.#series.get(key)?.atMs ?? 0) : nowMs;
       if (explanation) this.#series.set(key, { alert, labels, file: fault.alert.file, atMs });
     }
     for (const [key, { atMs }] of this.#series)
-      if (nowMs - atMs >= (holds.get(key) ?? HOLD_WITHOUT_FINDING_MS)) this.#series.delete(key);
+      if (nowMs - atMs >= (holds.get(key) ?? timing.alert.keepInhibitedWithoutFinding)) this.#series.delete(key);
   }
 }

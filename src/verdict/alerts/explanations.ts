@@ -2,6 +2,7 @@ import { hasFindings } from '../../checks/alert-series.ts';
 import type { FaultDefinition } from '../../checks/definition.ts';
 import { affectsState, type DatedFinding, findingKey } from '../../checks/finding.ts';
 import { absenceAlerts } from '../../checks/members/absence.ts';
+import { timing } from '../../model/timing.ts';
 import type { Cover } from '../outages/outage.ts';
 import type { FindingSeries } from './select.ts';
 
@@ -31,9 +32,6 @@ function findTellers(all: readonly FindingSeries[]) {
   return tellers;
 }
 
-/** The sources are read at different times, so an effect may be seen before the absence. */
-const MAX_LEAD_MS = 120_000;
-
 /**
  * A fault that an absent server can cause counts as its effect if it has begun since, and if rackwatch knows neither
  * another cause nor the server that it depends on, as for a link to an unknown peer.
@@ -44,7 +42,8 @@ function mayFollowAbsence(
 ): boolean {
   if (!fault.alert.labels?.maintenance || fault.alert.labels.absent || labels['absent']) return false;
   return findings.every(
-    ({ cause, sinceMs }) => !cause && absences.some((absence) => absence.sinceMs - MAX_LEAD_MS <= sinceMs),
+    ({ cause, sinceMs }) =>
+      !cause && absences.some((absence) => absence.sinceMs - timing.finding.effectLead <= sinceMs),
   );
 }
 

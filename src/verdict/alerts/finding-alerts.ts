@@ -2,8 +2,8 @@ import type { CheckInput } from '../../checks/check.ts';
 import type { DatedFinding } from '../../checks/finding.ts';
 import { mutedUntilOf } from '../../checks/finding.ts';
 import { durationMsOf, MINUTE_MS } from '../../engine/units.ts';
-import { SHORT_STOP_MS } from '../../model/lasting/stopped-instances.ts';
-import { type Cover, HOLD_MS } from '../outages/outage.ts';
+import { timing } from '../../model/timing.ts';
+import type { Cover } from '../outages/outage.ts';
 import { prepareRebootTest } from '../reboots.ts';
 import { type Explain, type Explanation, prepareExplanations } from './explanations.ts';
 import { type FindingSeries, isFault, selectSeries } from './select.ts';
@@ -22,9 +22,6 @@ interface Tracked extends FindingAlert {
   /** For how long it has been exposed without an explanation. It has notified once this reaches its delay. */
   readonly pendingMs: number;
 }
-
-/** Time for the read that confirms a finding, and for its scrape. */
-export const CONFIRMATION_MS = 30_000;
 
 /** Tracks the series of `rackwatch_alert`. Prometheus adds the delay of each alert, and nothing else. */
 export class FindingAlerts {
@@ -105,7 +102,8 @@ function followExplanation(found: Explanation | undefined, last: Tracked | undef
   const hasCause = found === 'cause';
   const outlivedCauses = (last?.outlivedCauses ?? 0) + Number(last?.hasCause === true && !found);
   const current = hasCause && outlivedCauses > MAX_OUTLIVED_CAUSES ? undefined : found;
-  const explainedUntilMs = current && current !== 'expected' ? nowMs + HOLD_MS : (last?.explainedUntilMs ?? 0);
+  const explainedUntilMs =
+    current && current !== 'expected' ? nowMs + timing.alert.keepInhibited : (last?.explainedUntilMs ?? 0);
   const explanation = current ?? (nowMs < explainedUntilMs ? last?.explanation : undefined);
   return { explanation, explainedUntilMs, hasCause, outlivedCauses };
 }
@@ -117,12 +115,13 @@ function followExplanation(found: Explanation | undefined, last: Tracked | undef
 function isDue({ fault, findings }: FindingSeries, { limits, nowMs }: CheckInput, pauseMs: number): boolean {
   const ownDelay = limits.delayOf(fault.name);
   const delayMs = delayMsOf(fault, limits);
-  if (delayMs > 0 && delayMs < 2 * MINUTE_MS && pauseMs > 1.25 * Math.max(delayMs, MINUTE_MS)) return false;
+  if (delayMs > 0 && delayMs < timing.alert.slowReadLimit && pauseMs > 1.25 * Math.max(delayMs, MINUTE_MS))
+    return false;
   return findings.some(({ check, mayBeRequested, sinceMs, wait }) => {
     // Such a wait lasts as long as a read is pending, which can be longer than the delay.
     if (wait?.needsAnswers) return false;
     const ageMs = nowMs - sinceMs;
-    if (mayBeRequested && check === fault.name && !ownDelay) return ageMs >= SHORT_STOP_MS;
-    return !wait || ageMs + delayMs >= wait.afterMs + CONFIRMATION_MS;
+    if (mayBeRequested && check === fault.name && !ownDelay) return ageMs >= timing.instance.shortStop;
+    return !wait || ageMs + delayMs >= wait.afterMs + timing.alert.confirmingRead;
   });
 }

@@ -1,21 +1,14 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { type Memory, rememberNames } from '../../engine/memory.ts';
-import { HOUR_MS } from '../../engine/units.ts';
-import { MAX_START_MS } from '../../model/hanging-starts.ts';
 import { allInstances, instanceName, instancesByName, knownInstances } from '../../model/index-of-instances.ts';
 import { hasFailed, isIdle } from '../../model/instances.ts';
+import { timing } from '../../model/timing.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 
 /** 0.7.0 lists the stops that it has excused under this kind, so they stay excused after an upgrade. */
 const STOPPED = 'idle_instance';
 const UNEXPLAINED = 'unexplained_stop';
 const LONG_STOP = 'long_stop';
-
-/** Without the event of a stop, this time tells it from a restart, which is a fault by then. */
-const MIN_STOP_MS = 2 * MAX_START_MS;
-
-/** Longer than a backup, and shorter than the night of a development container. */
-const MAX_SUSPENSION_MS = 6 * HOUR_MS;
 
 const startOf = ({ lastUsedAt = 0 }: InstanceFacts): number => Math.round(1000 * lastUsedAt);
 
@@ -50,7 +43,9 @@ export class StopMemory {
   }
 
   lastStopOf(instance: InstanceFacts, nowMs: number): number | undefined {
-    return nowMs - (this.stoppedSince(instance) ?? nowMs) >= MIN_STOP_MS ? nowMs : instance.requestedStopAtMs;
+    return nowMs - (this.stoppedSince(instance) ?? nowMs) >= timing.instance.intendedStop
+      ? nowMs
+      : instance.requestedStopAtMs;
   }
 
   longStopOf(instance: InstanceFacts): number | undefined {
@@ -58,7 +53,7 @@ export class StopMemory {
   }
 
   isStoppedForLong(instance: InstanceFacts, nowMs: number): boolean {
-    return nowMs - (this.stoppedSince(instance) ?? nowMs) > MAX_SUSPENSION_MS;
+    return nowMs - (this.stoppedSince(instance) ?? nowMs) > timing.instance.maxPause;
   }
 
   update(facts: FactsView, nowMs: number): void {
@@ -77,7 +72,7 @@ export class StopMemory {
     const name = instanceName(instance);
     const ongoingSinceMs = this.stoppedSince(instance);
     const endMs = ongoingSinceMs === undefined ? startOf(instance) : nowMs;
-    const limitMs = (this.#since.get(name) ?? endMs) + MAX_SUSPENSION_MS;
+    const limitMs = (this.#since.get(name) ?? endMs) + timing.instance.maxPause;
     if (endMs > limitMs) this.#longStops.set(name, limitMs);
     // The server's clock may be ahead.
     if (mayBeIntended(instance)) this.#since.set(name, ongoingSinceMs ?? Math.max(nowMs, startOf(instance)));

@@ -1,7 +1,7 @@
 import type { Period } from '../../archive/calendar.ts';
 import { type Journal, startOfWeek } from '../../archive/journal.ts';
 import { DAY_MS } from '../../engine/units.ts';
-import { SAME_EVENT_MS } from '../start-times.ts';
+import { timing } from '../../model/timing.ts';
 import { hasLastedIn, type LogEntry } from './log-entry.ts';
 
 const FILE = 'incidents';
@@ -56,7 +56,7 @@ const endOf = ({ toMs = Number.POSITIVE_INFINITY }: LogEntry): number => toMs;
 /** Two processes of 0.5.0 could share an archive, and each has noticed a fault at its own time. */
 const isCopy = (earlier: LogEntry, later: LogEntry): boolean =>
   later.fromMs < endOf(earlier) &&
-  Math.max(later.fromMs - earlier.fromMs, Math.abs(endOf(later) - endOf(earlier))) <= SAME_EVENT_MS;
+  Math.max(later.fromMs - earlier.fromMs, Math.abs(endOf(later) - endOf(earlier))) <= timing.finding.sameEvent;
 
 function withoutCopies(entries: Iterable<LogEntry>): LogEntry[] {
   const kept: LogEntry[] = [];

@@ -3,8 +3,8 @@ import { type DatedFinding, findingKey, isAbsence, isWorse } from '../../checks/
 import { faultsByName } from '../../checks/index.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { DAY_MS } from '../../engine/units.ts';
+import { timing } from '../../model/timing.ts';
 import { type Incident, mergeIncidents } from '../incidents.ts';
-import { SAME_EVENT_MS } from '../start-times.ts';
 import { addAffected, joinAffected } from './affected.ts';
 import type { Interval, Observed } from './intervals.ts';
 import { extendOutages, type LogEntry, shiftEntry } from './log-entry.ts';
@@ -96,8 +96,8 @@ export class IncidentLog {
 
   /** While a server leaves or returns, the sources disagree for a moment. That is part of the server's own entry. */
   #isRipple({ entry, hasAbsence, isRestored }: OpenEntry, endMs: number): boolean {
-    const isBrief = endMs - entry.fromMs <= SAME_EVENT_MS;
-    const isNearby = Math.abs(entry.fromMs - this.#absences.changedAtMs) <= SAME_EVENT_MS;
+    const isBrief = endMs - entry.fromMs <= timing.finding.sameEvent;
+    const isNearby = Math.abs(entry.fromMs - this.#absences.changedAtMs) <= timing.finding.sameEvent;
     return isBrief && isNearby && !entry.outages && !hasAbsence && !isRestored;
   }
 
@@ -148,7 +148,8 @@ export class IncidentLog {
   }
 }
 
-const isSameEvent = (fromMs: number, { cause }: Incident): boolean => Math.abs(cause.sinceMs - fromMs) <= SAME_EVENT_MS;
+const isSameEvent = (fromMs: number, { cause }: Incident): boolean =>
+  Math.abs(cause.sinceMs - fromMs) <= timing.finding.sameEvent;
 
 /** Whether an incident explains an entry that has just begun, or is the same fault of another thing. */
 function continues(entry: LogEntry, incident: Incident): boolean {

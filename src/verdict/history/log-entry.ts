@@ -1,6 +1,6 @@
 import { type Period, unite } from '../../archive/calendar.ts';
 import type { VerdictState } from '../../checks/finding.ts';
-import { SAME_EVENT_MS } from '../start-times.ts';
+import { timing } from '../../model/timing.ts';
 import type { Affected } from './affected.ts';
 import type { Interval } from './intervals.ts';
 
@@ -62,7 +62,8 @@ export function extendOutages(
   if (wasOutage && toMs > fromMs) periods.push({ fromMs, toMs });
   if (sinceMs !== undefined) {
     // The first effects of an outage are seen before it is confirmed.
-    const isFromStart = entry.state === 'broken' || (!entry.isMaintenance && toMs - entry.fromMs <= SAME_EVENT_MS);
+    const isFromStart =
+      entry.state === 'broken' || (!entry.isMaintenance && toMs - entry.fromMs <= timing.finding.sameEvent);
     const startMs = periods.length === 0 && isFromStart ? Math.max(entry.fromMs, resumedAtMs) : toMs;
     periods.push({ fromMs: Math.min(startMs, sinceMs), toMs });
   }

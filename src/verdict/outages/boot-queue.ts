@@ -3,7 +3,7 @@ import type { DatedFinding } from '../../checks/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { knownInstances } from '../../model/index-of-instances.ts';
-import { SHORT_STOP_MS } from '../../model/lasting/stopped-instances.ts';
+import { timing } from '../../model/timing.ts';
 import { awaitsAutostart } from '../reboots.ts';
 
 /** The findings of the instances that a server has yet to start after its boot. */
@@ -26,7 +26,7 @@ export function readBootQueue(
     // The wait starts again once a missing server, pool or network is back.
     const ready = own.filter(({ cause }) => !cause);
     const stalledMs = ageOf(`boot ${member} ${ready.length}`);
-    const isWaiting = stalledMs < SHORT_STOP_MS + delayAt(nowMs - stalledMs, member, input);
+    const isWaiting = stalledMs < timing.instance.shortStop + delayAt(nowMs - stalledMs, member, input);
     for (const finding of own) queue.set(finding, isWaiting ? 'waiting' : 'overdue');
   }
   return queue;

@@ -1,11 +1,12 @@
 import type { DatedFinding } from '../../checks/finding.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { thingId } from '../../model/things.ts';
+import { timing } from '../../model/timing.ts';
 import { faultKey } from '../clauses.ts';
 import { isLostInstance } from '../states/availability.ts';
 import { findingsOf, type Verdict } from '../verdict.ts';
 import type { BootQueue } from './boot-queue.ts';
-import { GROWTH_MS, hasLiveSign, isOpen, type Outage } from './outage.ts';
+import { hasLiveSign, isOpen, type Outage } from './outage.ts';
 import { hasReturned } from './returns.ts';
 import { type Case, isFailedServer, isGrave, isServerSign, keysOf, listCases } from './signs.ts';
 
@@ -91,7 +92,10 @@ export function knows({ signs }: Outage, sign: DatedFinding): boolean {
 
 /** Whether a grave sign is only a late view of the same event. A server is missed sooner than its effects show. */
 function growsBy({ causes, growsUntilMs, id }: Outage, sign: DatedFinding, { incident }: Case, nowMs: number): boolean {
-  if (isFailedServer(sign)) return nowMs < growsUntilMs - GROWTH_MS / 2 && !id.startsWith('server.');
+  if (isFailedServer(sign))
+    return (
+      nowMs < growsUntilMs - timing.outage.groupWindow + timing.outage.serverGroupWindow && !id.startsWith('server.')
+    );
   const isRelated = (finding: DatedFinding) => causes.has(finding.thing) || isFailedServer(finding);
   return nowMs < growsUntilMs && incident.findings.some(isRelated);
 }

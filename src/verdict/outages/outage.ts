@@ -1,4 +1,5 @@
 import type { DatedFinding } from '../../checks/finding.ts';
+import { timing } from '../../model/timing.ts';
 import type { Ending } from '../endings.ts';
 import type { OutageTexts } from './texts.ts';
 
@@ -45,16 +46,8 @@ export interface Absence {
   readonly closingTitle?: string | undefined;
 }
 
-/** Three scrapes at the usual interval, also if the first one has waited for a silent target. */
-export const CONFIRM_MS = 25_000;
-
-/** A fault that returns within this time continues its outage. */
-export const HOLD_MS = 90_000;
-
-/** Time in which the sources notice the effects of one event. */
-export const GROWTH_MS = 120_000;
-
-export const isOpen = ({ endedAtMs }: Outage, nowMs: number): boolean => nowMs - (endedAtMs ?? nowMs) < HOLD_MS;
+export const isOpen = ({ endedAtMs }: Outage, nowMs: number): boolean =>
+  nowMs - (endedAtMs ?? nowMs) < timing.outage.keepFiringFor;
 
 export const hasLiveSign = ({ signs }: Outage, key: string): boolean => signs.has(key) && signs.get(key) === undefined;
 

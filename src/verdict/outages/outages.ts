@@ -2,7 +2,7 @@ import type { AlertSeries } from '../../checks/alert-series.ts';
 import type { CheckInput } from '../../checks/check.ts';
 import { type DatedFinding, isAbsence } from '../../checks/finding.ts';
 import { listAt } from '../../engine/list-at.ts';
-import { MINUTE_MS } from '../../engine/units.ts';
+import { timing } from '../../model/timing.ts';
 import { faultKey } from '../clauses.ts';
 import { Endings } from '../endings.ts';
 import { listRebootSigns } from '../reboots.ts';
@@ -12,28 +12,10 @@ import { readBootQueue } from './boot-queue.ts';
 import { type Claim, isSameEvent, listClaims } from './claims.ts';
 import { followEnd } from './ending.ts';
 import type { Cover } from './outage.ts';
-import {
-  CONFIRM_MS,
-  GROWTH_MS,
-  isOpen,
-  type Outage,
-  restoreOutage,
-  type StoredOutage,
-  shiftOutage,
-  storeOutage,
-} from './outage.ts';
+import { isOpen, type Outage, restoreOutage, type StoredOutage, shiftOutage, storeOutage } from './outage.ts';
 import { assign, describe, followSigns, followStory, listOwnKeys, prepareDoubts, storyOf } from './progress.ts';
 import { followReturn, isHiddenByReboot } from './returns.ts';
 import { awaitsProbe, indexDelays, isUrgent, keysOf, leaderOf, listUnconfirmedSigns } from './signs.ts';
-
-/** Longer than its alert, whose id must not become an alias of another outage. */
-const KEEP_ENDED_MS = 5 * MINUTE_MS;
-
-/** A target that nobody scrapes may never be read. */
-const MAX_FIRST_READ_MS = 2 * MINUTE_MS;
-
-/** The shortest delay of the alerts. During a longer wait, one could be held back for an outage that never comes. */
-const MAX_EXPECTED_WAIT_MS = MINUTE_MS;
 
 const READING = 'reading';
 const COMPLETE = 'complete';
@@ -82,12 +64,13 @@ export class Outages {
     this.#earlierWaits = this.#waits;
     this.#waits = new Map();
     const isReading =
-      findingsOf(verdict).some(({ isPending }) => isPending) && this.#ageOf(READING) < MAX_FIRST_READ_MS;
-    this.isComplete ||= !isReading && this.#ageOf(COMPLETE) >= CONFIRM_MS;
-    this.all = this.all.filter(({ endedAtMs = nowMs }) => nowMs - endedAtMs < KEEP_ENDED_MS);
+      findingsOf(verdict).some(({ isPending }) => isPending) && this.#ageOf(READING) < timing.startup.maxFirstRead;
+    this.isComplete ||= !isReading && this.#ageOf(COMPLETE) >= timing.startup.confirmOutages;
+    this.all = this.all.filter(({ endedAtMs = nowMs }) => nowMs - endedAtMs < timing.outage.keepResolved);
     const unconfirmed = listUnconfirmedSigns(findingsOf(verdict));
     // A fault that has already waited for its check counts from the last update of that wait.
-    for (const { sinceMs, thing } of unconfirmed) if (nowMs - sinceMs >= CONFIRM_MS / 2) this.#waits.set(thing, nowMs);
+    for (const { sinceMs, thing } of unconfirmed)
+      if (nowMs - sinceMs >= timing.outage.minCheckDelay) this.#waits.set(thing, nowMs);
     if (!isReading) for (const outage of this.open) followReturn(outage, { input, verdict });
     const queue = readBootQueue(findingsOf(verdict), input, (key) => this.#ageOf(key));
     const claims = listClaims(verdict, queue, this.all, nowMs);
@@ -98,7 +81,7 @@ export class Outages {
     const endings = new Endings(input, verdict);
     for (const outage of this.all) followEnd(outage, endings, verdict);
     const imminent = unconfirmed.filter(
-      ({ sinceMs, wait }) => Math.max(nowMs - sinceMs, wait?.afterMs ?? 0) < MAX_EXPECTED_WAIT_MS,
+      ({ sinceMs, wait }) => Math.max(nowMs - sinceMs, wait?.afterMs ?? 0) < timing.outage.maxHoldBack,
     );
     const expected = [...imminent, ...claims.flatMap((claim) => this.#listExpected(claim, delayOf))];
     for (const { key } of [...expected, ...this.#holdWaiting(claims)]) covers.set(key, 'expected');
@@ -109,7 +92,7 @@ export class Outages {
   #holdWaiting(claims: readonly Claim[]): readonly DatedFinding[] {
     const findings = claims.filter(({ isWaiting }) => isWaiting).flatMap(({ incident }) => incident.findings);
     for (const { subject, thing } of findings)
-      if (subject.kind !== 'instance') this.#waits.set(thing, this.#nowMs + GROWTH_MS);
+      if (subject.kind !== 'instance') this.#waits.set(thing, this.#nowMs + timing.outage.serviceGrace);
     return findings;
   }
 
@@ -141,10 +124,10 @@ export class Outages {
       ({ isBeingRead, isPending, source }) => source === 'probes' && isPending && isBeingRead,
     );
     for (const claim of claims) {
-      if (listLasting(claim, CONFIRM_MS).length === 0) continue;
+      if (listLasting(claim, timing.outage.for).length === 0) continue;
       // After a pause or a reload, their first round decides between a warning and a page.
       if (areProbesPending && !claim.isCardCritical) continue;
-      if (awaitsProbe(claim, input) && listLasting(claim, 2 * CONFIRM_MS).length === 0) continue;
+      if (awaitsProbe(claim, input) && listLasting(claim, timing.outage.forWithProbe).length === 0) continue;
       const together = claims.filter((other) => listLasting(other, 0).length > 0 && isSameEvent(claim, other));
       const peers = claims.filter(({ card, isStop }) => card === claim.card && !isStop);
       const outage = this.#joinWarning(claim, peers) ?? this.#begin(together, verdict);
@@ -181,7 +164,7 @@ export class Outages {
       member,
       isCritical: isUrgent(story),
       sinceMs: unclaimed.length > 0 ? storyOf(unclaimed).sinceMs : sinceMs,
-      growsUntilMs: this.#nowMs - ageMs + GROWTH_MS,
+      growsUntilMs: this.#nowMs - ageMs + timing.outage.groupWindow,
       seenSigns: new Map(),
       signs: new Map(suspects.map((server) => [server.thing, this.#nowMs])),
       ...describe(
@@ -207,7 +190,8 @@ export class Outages {
       const others = told.flatMap(({ outages }) => outages.slice(0, -1));
       followStory(outage, story, others, this.#nowMs);
       const isUntold = !others.some(({ isCritical }) => isCritical);
-      outage.isCritical ||= isUntold && isUrgent(story) && this.#ageOf(`critical ${outage.id}`) >= CONFIRM_MS;
+      outage.isCritical ||=
+        isUntold && isUrgent(story) && this.#ageOf(`critical ${outage.id}`) >= timing.outage.escalateFor;
     }
     const findings = claims.flatMap(({ incident }) => incident.findings);
     return [...doubts, ...findings.filter(({ isMaintenance }) => !isMaintenance)];
@@ -222,7 +206,7 @@ export class Outages {
       const leader = leaderOf(sign, claim);
       const ageMs = this.#ageOf(sign.thing);
       const hasWaitedForBoot = ageMs < 0 || sign.mayBeRequested;
-      const isNew = hasWaitedForBoot || this.#nowMs - ageMs - sign.sinceMs < GROWTH_MS;
+      const isNew = hasWaitedForBoot || this.#nowMs - ageMs - sign.sinceMs < timing.outage.groupWindow;
       return isNew && !sign.isMaintenance && (delayOf(leader) === undefined || faultKey(sign) === faultKey(leader));
     });
   }

@@ -1,12 +1,11 @@
 import type { DatedFinding } from '../../checks/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
-import { MINUTE_MS } from '../../engine/units.ts';
+import { timing } from '../../model/timing.ts';
 import { type Incident, mergeIncidents } from '../incidents.ts';
-import { SAME_EVENT_MS } from '../start-times.ts';
 import { isLostInstance } from '../states/availability.ts';
 import { findingsOf, type Verdict } from '../verdict.ts';
 import { type Claim, knows } from './claims.ts';
-import { GROWTH_MS, HOLD_MS, hasLiveSign, type Outage } from './outage.ts';
+import { hasLiveSign, type Outage } from './outage.ts';
 import { hasReturned } from './returns.ts';
 import { isGrave, isServerSign, keysOf } from './signs.ts';
 import { textsOf } from './texts.ts';
@@ -14,9 +13,6 @@ import { textsOf } from './texts.ts';
 /* How an open outage follows its incidents. */
 
 const MAX_ALIASES = 100;
-
-/** Time in which all servers return after the first one. */
-const BOOT_MS = 5 * MINUTE_MS;
 
 /** Makes the news of an incident a part of the outage. */
 export function assign(claim: Claim, outage: Outage): void {
@@ -74,7 +70,7 @@ export function followSigns(outage: Outage, keys: ReadonlySet<string>, nowMs: nu
   if (!mayEnd) return;
   for (const [key, endedAtMs = nowMs] of signs) {
     if (keys.has(key)) continue;
-    if (nowMs - endedAtMs < HOLD_MS) signs.set(key, endedAtMs);
+    if (nowMs - endedAtMs < timing.outage.keepFiringFor) signs.set(key, endedAtMs);
     else signs.delete(key);
   }
   if (keys.size > 0) return;
@@ -108,14 +104,15 @@ export function describe(story: Incident, others: readonly Outage[], nowMs: numb
 export function followStory(outage: Outage, story: Incident, others: readonly Outage[], nowMs: number): void {
   // A new text sends no notification, so it would hide a fault that the boot has left. But early in an outage, a dead
   // member can turn out to be the reason why the cluster was silent.
-  if (hasReturned(outage) && !(isServerSign(story.cause) && nowMs - outage.sinceMs < GROWTH_MS)) return;
+  if (hasReturned(outage) && !(isServerSign(story.cause) && nowMs - outage.sinceMs < timing.outage.groupWindow)) return;
   // What has happened to each server only shows when they answer again.
-  if (story.cause.silence === 'total') outage.growsUntilMs = nowMs + BOOT_MS;
+  if (story.cause.silence === 'total') outage.growsUntilMs = nowMs + timing.outage.clusterBoot;
   const next = describe(story, others, nowMs);
   const things = new Set(story.findings.map(({ thing }) => thing));
   const isSmaller = next.lost.size < outage.lost.size || [...outage.causes].some((thing) => !things.has(thing));
   const isGrowing = !isSmaller && (nowMs < outage.growsUntilMs || !outage.isCritical);
-  if (!isGrowing && next.texts.title !== outage.texts.title && nowMs - outage.describedAtMs < SAME_EVENT_MS) return;
+  if (!isGrowing && next.texts.title !== outage.texts.title && nowMs - outage.describedAtMs < timing.outage.titleChange)
+    return;
   const aliases = [...new Set([...outage.aliases, ...next.aliases])].slice(0, 2 * MAX_ALIASES);
   Object.assign(outage, next, { aliases });
 }

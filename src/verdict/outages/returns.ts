@@ -2,18 +2,15 @@ import type { CheckInput } from '../../checks/check.ts';
 import { type DatedFinding, enumerate } from '../../checks/finding.ts';
 import { faultsByName } from '../../checks/index.ts';
 import { lxdTargetsOf, refuses, rememberedMembers } from '../../checks/watching/silent-servers.ts';
-import { MINUTE_MS } from '../../engine/units.ts';
 import { instancesByName } from '../../model/index-of-instances.ts';
 import { thingId } from '../../model/things.ts';
+import { timing } from '../../model/timing.ts';
 import type { Evaluation } from '../records.ts';
 import { findingsOf, type Verdict } from '../verdict.ts';
 import type { Outage } from './outage.ts';
 import { isServerSign } from './signs.ts';
 
 /* A server's outage ends soon after the server returns, so that whatever is still broken gets its own notification. */
-
-/** Time for Ceph, OVN and BGP to take the server back. */
-const RECOVERY_MS = 3 * MINUTE_MS;
 
 export const hasReturned = ({ absence }: Outage): boolean => absence?.returnedAtMs !== undefined;
 
@@ -38,7 +35,7 @@ export function followReturn(outage: Outage, { input, verdict }: Evaluation): vo
   outage.absence = { things, wasSilent, returnedAtMs, closingTitle };
   // After a blackout, the servers return one by one.
   const awaitsOthers = nowMs < outage.growsUntilMs && failed.some((id) => !things.includes(id));
-  if (nowMs - (returnedAtMs ?? nowMs) >= RECOVERY_MS && !awaitsOthers) release(outage, nowMs);
+  if (nowMs - (returnedAtMs ?? nowMs) >= timing.outage.serverRecovery && !awaitsOthers) release(outage, nowMs);
 }
 
 /** An instance's outage is not repaired just because a later reboot of its server hides the signs. */

@@ -2,9 +2,10 @@ import type { Logger } from 'pino';
 import * as z from 'zod';
 import { disk } from '../../archive/disk.ts';
 import { HOUR_MS } from '../../engine/units.ts';
+import { timing } from '../../model/timing.ts';
 import { appendLines, compactExpired, parseLines, readIfExists, splitLines } from '../files/line-file.ts';
 import { FileFailures } from '../files/stored-file.ts';
-import { MAX_WORK_MS, type PlannedWork } from './work.ts';
+import type { PlannedWork } from './work.ts';
 
 /** A line of `STATE.planned`. The last one of a thing counts. */
 const schema = z.object({ version: z.literal(1), thing: z.string(), name: z.string(), untilMs: z.number() });
@@ -15,7 +16,9 @@ const latest = (lines: readonly PlannedWork[]) => new Map(lines.map((line) => [l
 
 /** A clock that is far behind must not mute anything for months. */
 const inForce = (lines: readonly PlannedWork[], nowMs: number): readonly PlannedWork[] =>
-  [...latest(lines).values()].filter(({ untilMs }) => nowMs < untilMs && untilMs - nowMs < MAX_WORK_MS + HOUR_MS);
+  [...latest(lines).values()].filter(
+    ({ untilMs }) => nowMs < untilMs && untilMs - nowMs < timing.silence.maxWork + HOUR_MS,
+  );
 
 export const readPlannedWork = (stateFile: string, nowMs: number): readonly PlannedWork[] =>
   inForce(parseLines(schema, readIfExists(fileOf(stateFile))), nowMs);

@@ -1,12 +1,12 @@
 import type { CheckInput } from '../../checks/check.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import type { Memory } from '../../engine/memory.ts';
-import { DAY_MS } from '../../engine/units.ts';
 import { changeInstances } from '../../model/changed-facts.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { isAllowedToStop } from '../../model/exceptions.ts';
 import { allInstances, instanceName, instancesByName, knownInstances } from '../../model/index-of-instances.ts';
 import { hasFailed, isInService } from '../../model/instances.ts';
+import { timing } from '../../model/timing.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { Reach } from './reach.ts';
 import type { PlannedWork } from './work.ts';
@@ -17,9 +17,6 @@ import type { PlannedWork } from './work.ts';
 const BEGUN = 'begun_work';
 /** By instance: the end of its work, whether its reminder has begun, and the thing of that work. */
 const AWAITED = 'awaited_after_work';
-
-/** An owner who leaves an instance stopped for a day after the reminder probably wants it that way. */
-const REMINDER_MS = DAY_MS;
 
 interface Awaited {
   readonly fromMs: number;
@@ -81,7 +78,7 @@ export function learnReminders(
 }
 
 function isStillAwaited(name: string, sinceMs: number, { facts, nowMs }: CheckInput): boolean {
-  if (nowMs - sinceMs >= REMINDER_MS) return false;
+  if (nowMs - sinceMs >= timing.silence.reminder) return false;
   const instance = instancesByName(facts).get(name);
   if (!instance) return allInstances(facts) === undefined;
   if (hasStartedSince(instance, sinceMs)) return false;

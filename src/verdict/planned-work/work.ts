@@ -1,9 +1,9 @@
 import type { CheckInput } from '../../checks/check.ts';
-import { WEEK_MS } from '../../engine/units.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { listServerNames } from '../../model/server-names.ts';
 import { thingId } from '../../model/things.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
+import { timing } from '../../model/timing.ts';
 import { parseEnd } from '../acceptances/until.ts';
 import type { LastKnown } from '../states/last-known.ts';
 
@@ -19,8 +19,6 @@ export interface PlannedWork extends WorkScope {
 }
 
 export const EVERYTHING: WorkScope = { thing: 'everything', name: 'everything' };
-
-export const MAX_WORK_MS = WEEK_MS;
 
 /** The pages and the command show this with each announcement. */
 export const LIMITS_OF_WORK =
@@ -42,6 +40,7 @@ export const listScopes = (facts: CheckInput['facts'], { instances, servers }: L
 /** @param name of the option, for errors @throws for an invalid, past or distant end */
 export function parseEndOfWork(until: string, name: string, nowMs = Date.now()): number {
   const { untilMs } = parseEnd(until, name, nowMs);
-  if (untilMs - nowMs > MAX_WORK_MS) throw new Error(`${name} ${until}: planned work must end within a week (7d)`);
+  if (untilMs - nowMs > timing.silence.maxWork)
+    throw new Error(`${name} ${until}: planned work must end within a week (7d)`);
   return untilMs;
 }

@@ -10,10 +10,10 @@ import { isInService } from '../../model/instances.ts';
 import type { Step } from '../../model/paths/path.ts';
 import { listProbes, type PlacedProbe } from '../../model/probes/probes.ts';
 import { dnsThing, instanceThing } from '../../model/things-of-facts.ts';
+import { timing } from '../../model/timing.ts';
 import { dnsFacts, type ServerFacts } from '../../sources/dns/facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { STOPPED_INSTANCE } from '../../sources/lxd/facts.ts';
-import { SAME_EVENT_MS } from '../start-times.ts';
 import { rememberedInstances } from './last-known.ts';
 import { areAllServersDown } from './readings.ts';
 import type { States } from './states.ts';
@@ -92,7 +92,7 @@ function judgeUnlisted(findings: readonly DatedFinding[], nowMs: number): Availa
   if (!silent) return 'unknown';
   if (areAllServersDown(findings)) return 'down';
   // The probes need two rounds.
-  return nowMs - silent.sinceMs < SAME_EVENT_MS ? 'unconfirmed' : 'unknown';
+  return nowMs - silent.sinceMs < timing.finding.sameEvent ? 'unconfirmed' : 'unknown';
 }
 
 /** One with a finding has not been stopped on purpose. */

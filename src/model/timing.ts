@@ -1,0 +1,122 @@
+import { DAY_MS, HOUR_MS, MINUTE_MS, WEEK_MS } from '../engine/units.ts';
+
+/*
+ * The delays that decide when a notification is sent, in milliseconds. Each has one purpose, even if another one has the
+ * same value. A delay that only one check uses stays with that check. `npm run docs` turns the comments into the table
+ * of the manual, so each one starts with what the delay is, and then says why it has its value.
+ */
+
+const SECOND_MS = 1000;
+
+export const timing = {
+  finding: {
+    /** Wait for a fault that ordinary work can imitate. A change reaches LXD or Incus, OVN, the routers and Ceph in this time. */
+    afterChange: 30 * SECOND_MS,
+    /** Time from the start of an instance until its services must answer. A guest has to boot first. */
+    serviceStart: 2 * MINUTE_MS,
+    /** Shortest time between two reads that count as different ones. The time of a read is only known within milliseconds. */
+    nextRead: 200,
+    /** Faults that begin within this time can be one event, with one start. The slowest sources notice an event this late. */
+    sameEvent: 3 * MINUTE_MS,
+    /** How much earlier than the absence of a server its effects may be seen. Sources are read at different times, some once a minute. */
+    effectLead: 2 * MINUTE_MS,
+    /** How much earlier than the last success of a probe its cause may be seen. The probe may have passed just before the fault hit it. */
+    probeLead: MINUTE_MS,
+  },
+  incident: {
+    /** How much earlier than a failing probe an incident may begin, to be named beside it. A probe needs a round and its timeouts. */
+    effectLead: 90 * SECOND_MS,
+  },
+  instance: {
+    /** A stop that may have been requested is no fault for this time. A backup or a move stops a container for a minute or two. */
+    shortStop: 4 * MINUTE_MS,
+    /** A start or restart that takes longer hangs. A guest's systemd waits 90 s for each service that doesn't stop. */
+    maxStart: 5 * MINUTE_MS,
+    /** A stop without an event that lasts this long is no restart. It is twice the time after which a restart hangs. */
+    intendedStop: 10 * MINUTE_MS,
+    /** An instance, port or address that has worked for this time is expected to work. Tests and CI jobs end sooner. */
+    established: HOUR_MS,
+    /** A shorter interruption doesn't restart that time for a port. It covers a lost round of probes, or a restart of the service. */
+    maxGap: 2 * MINUTE_MS,
+    /** After a longer stop, the ports and addresses of an instance are no longer expected. It is longer than a backup, and shorter than a night. */
+    maxPause: 6 * HOUR_MS,
+    /** An unexplained stop becomes a note after this time. An owner who leaves the instance stopped after the warning wants it that way. */
+    forgetStop: DAY_MS,
+  },
+  outage: {
+    /** An outage begins when a trigger has lasted this long. That is three scrapes, even if the first one waited for a silent target. */
+    for: 25 * SECOND_MS,
+    /** The same, while a probe may still turn a warning into a page. It leaves time for the next round, and saves a second message. */
+    forWithProbe: 50 * SECOND_MS,
+    /** A fault that has waited this long for its check counts the last scrape of that wait. It is a little less than one scrape interval. */
+    minCheckDelay: 12.5 * SECOND_MS,
+    /** A warning becomes critical when the reason has lasted this long. A page needs the same three scrapes as a new outage. */
+    escalateFor: 25 * SECOND_MS,
+    /** Faults that begin this soon after an outage are part of it. The sources need this time to notice all effects of one event. */
+    groupWindow: 2 * MINUTE_MS,
+    /** The same for the failure of a first server. A server is missed sooner than its effects show, so a later one is another event. */
+    serverGroupWindow: MINUTE_MS,
+    /** Extra time for the services of an instance that its server has just started. They come up after the instance does. */
+    serviceGrace: 2 * MINUTE_MS,
+    /** After a blackout, servers that are still away belong to it for this time. Servers that get power together boot at different speeds. */
+    clusterBoot: 5 * MINUTE_MS,
+    /** Longest wait of a check during which its alert is held back for the outage. It is the shortest `for`, so no alert comes late. */
+    maxHoldBack: MINUTE_MS,
+    /** A new title of an outage must last this long. The sources see a repair one by one, and the closing message should keep the title. */
+    titleChange: 3 * MINUTE_MS,
+    /** An outage stays open this long after its last trigger. A fault that returns within a few scrapes then sends no second page. */
+    keepFiringFor: 90 * SECOND_MS,
+    /** A server's outage ends at the latest this long after its return. Ceph, OVN and BGP take it back in this time. */
+    serverRecovery: 3 * MINUTE_MS,
+    /** An ended outage is remembered for this time. It outlasts the alert, whose id must not become an alias of another outage. */
+    keepResolved: 5 * MINUTE_MS,
+  },
+  alert: {
+    /** `for` ends at least this long after the wait of a check. That leaves time for the read that confirms the fault, and for its scrape. */
+    confirmingRead: 30 * SECOND_MS,
+    /** With rare reads, an alert with a shorter `for` needs a second read. Otherwise, a single read would outlast its `for`. */
+    slowReadLimit: 2 * MINUTE_MS,
+    /** An alert stays explained this long after the reason has gone. Effects end a little later than their causes. */
+    keepInhibited: 90 * SECOND_MS,
+    /** The same for an alert with PromQL whose finding has ended. Its expression can stay true for minutes. */
+    keepInhibitedWithoutFinding: 5 * MINUTE_MS,
+    /** The reason why an alert has ended is exposed for this time. It outlasts `keep_firing_for` and a scrape, and a restart's wait. */
+    keepResolved: 5 * MINUTE_MS,
+    /** The start and end of a fault are exposed this long after its end. An alert with PromQL can close minutes after its finding. */
+    keepPeriod: 15 * MINUTE_MS,
+    /** An acceptance silences an alert this long after its finding has ended. Rules that count events look back for up to an hour. */
+    keepSilenced: HOUR_MS,
+  },
+  startup: {
+    /** Longest wait of outages for the first read of all targets. A target that nobody scrapes may never be read. */
+    maxFirstRead: 2 * MINUTE_MS,
+    /** After those reads, a new process exposes no outage for this time. It needs as long to confirm the outages that it finds. */
+    confirmOutages: 25 * SECOND_MS,
+    /** After a longer absence of rackwatch, unconfirmed faults start their wait again. Two distant reads don't prove that a fault has lasted. */
+    maxGap: 3 * MINUTE_MS,
+  },
+  reboot: {
+    /** Longest time for which a reboot keeps older alerts and acceptances. An absent server must not hold alerts that nobody can accept. */
+    max: HOUR_MS,
+  },
+  silence: {
+    /** An accepted outage is forgotten after it has been healthy for this time. A flapping service fails again sooner. */
+    endAfterHealthy: HOUR_MS,
+    /** An instance that planned work has left stopped is reported for this time. An owner who ignores that wants it stopped. */
+    reminder: DAY_MS,
+    /** Longest planned work. A typing error in its end must not silence anything for months. */
+    maxWork: WEEK_MS,
+  },
+  rules: {
+    /** `keep_firing_for` of the alert Outage. It is short, because the recording rules keep an outage while rackwatch is down. */
+    keepOutageFiring: MINUTE_MS,
+    /** `keep_firing_for` of an alert with findings. A fault that flaps, or a few failed scrapes, then send no second message. */
+    keepFindingFiring: 3 * MINUTE_MS,
+    /** `keep_firing_for` of an alert with PromQL. It is longer, because no check smooths its expression. */
+    keepPromqlFiring: 5 * MINUTE_MS,
+    /** The rules keep the last series of a process that is absent or starting for this time. It covers a restart or an upgrade. */
+    keepDuringRestart: 5 * MINUTE_MS,
+    /** How far a closing alert looks back for its last series. It is shorter than `keep_firing_for`, so it cannot revive an ended alert. */
+    closing: 150 * SECOND_MS,
+  },
+} as const;
