@@ -270,3 +270,10 @@ export function enumerate(names: readonly string[], max = 3): string {
 
 /** For an action that the messages of alerts must have too, which only show the hint. A card shows it once. */
 export const actionWithHint = (text: string): Pick<Fault, 'action' | 'hint'> => ({ action: text, hint: text });
+
+/** Findings without a cause first, then those that are not accepted, then the worst, then the newest. */
+export const causesFirst = (a: DatedFinding, b: DatedFinding): number =>
+  Number(a.cause !== undefined) - Number(b.cause !== undefined) ||
+  Number(a.acceptedUntilMs !== undefined) - Number(b.acceptedUntilMs !== undefined) ||
+  rankOf(a.state) - rankOf(b.state) ||
+  b.sinceMs - a.sinceMs;

@@ -13,6 +13,7 @@ import { configOf, configsOf, deriveServices } from './check-input.ts';
 import { type Preflight, preparePreflight } from './preflight/preflight.ts';
 import type { Evaluation } from './records.ts';
 import type { AssessmentSettings } from './settings.ts';
+import { allFindingsOf } from './verdict.ts';
 
 export type InsightFacts = Pick<InsightInput, 'facts' | 'nowMs'>;
 type Insights = AssessmentSettings['insights'];
@@ -31,7 +32,7 @@ export function askPreflight(
     members.find((known) => known === name) ?? members.find((known) => known.toLowerCase() === name.toLowerCase());
   if (member === undefined && members.length > 0)
     throw new SourceError('not_found', `there is no member ${name}; there are: ${members.join(', ')}`);
-  return preparePreflight(input, { verdict, freshnessFailures })(member ?? name);
+  return preparePreflight(input, { findings: allFindingsOf(verdict), freshnessFailures })(member ?? name);
 }
 
 /** The redundancy of the cluster, and the effects of losing each member and each OSD. */

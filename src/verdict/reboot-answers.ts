@@ -58,7 +58,7 @@ export class RebootAnswers {
   }
 
   async #askAll({ input, verdict }: Evaluation): Promise<AnswersByMember> {
-    const ask = preparePreflight(input, { verdict });
+    const ask = preparePreflight(input, { findings: allFindingsOf(verdict) });
     const answers = new Map<string, Preflight>();
     for (const member of membersByName(input.facts).keys()) {
       answers.set(member, ask(member));

@@ -3,7 +3,7 @@ import { lastDays, type Period } from '../archive/calendar.ts';
 import { keyOfSubject, type Subject, type UptimeByDay } from '../archive/uptime.ts';
 import { UPTIME_DAYS } from '../archive/uptime-recorder.ts';
 import type { CheckInput } from '../checks/check.ts';
-import type { DatedFinding } from '../checks/finding.ts';
+import { causesFirst, type DatedFinding } from '../checks/finding.ts';
 import { describeError } from '../engine/errors.ts';
 import type { TargetView } from '../engine/target.ts';
 import type { SystemEvent } from '../model/events/event.ts';
@@ -20,7 +20,7 @@ import { hasLastedIn, type LogEntry } from './history/log-entry.ts';
 import { type LastKnown, shiftLastKnown, updateLastKnown } from './states/last-known.ts';
 import { listUnmeasuredPools } from './states/readings.ts';
 import type { States } from './states/states.ts';
-import { causesFirst, findingsOf, type Verdict } from './verdict.ts';
+import { findingsOf, type Verdict } from './verdict.ts';
 
 /** The input and the result of one run of the checks. */
 export interface Evaluation {

@@ -3,9 +3,9 @@ import type { Evidence } from '../checks/evidence.ts';
 import {
   affectsState,
   capitalized,
+  causesFirst,
   type DatedFinding,
   plural,
-  rankOf,
   stateOf,
   type VerdictState,
   worst,
@@ -250,13 +250,6 @@ function summarizePart(part: ClusterPart, findings: readonly DatedFinding[], inp
       : describeFaults(summary, groupIncidents(listIncidents(findings))).sentence;
   return { ...summary, sentence };
 }
-
-/** Findings without a cause first, then those that are not accepted, then the worst, then the newest. */
-export const causesFirst = (a: DatedFinding, b: DatedFinding): number =>
-  Number(a.cause !== undefined) - Number(b.cause !== undefined) ||
-  Number(a.acceptedUntilMs !== undefined) - Number(b.acceptedUntilMs !== undefined) ||
-  rankOf(a.state) - rankOf(b.state) ||
-  b.sinceMs - a.sinceMs;
 
 function describeHealthy(part: ClusterPart, { facts, targets }: CheckInput, findings: readonly DatedFinding[]): string {
   const accepted = findings.filter(({ acceptedUntilMs }) => acceptedUntilMs !== undefined);

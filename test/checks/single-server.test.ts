@@ -14,6 +14,7 @@ import { sourcesOfFault } from '../../src/verdict/fault-index.ts';
 import { preparePreflight } from '../../src/verdict/preflight/preflight.ts';
 import type { LatestResult } from '../../src/verdict/records.ts';
 import { summariseServers } from '../../src/verdict/servers.ts';
+import { allFindingsOf } from '../../src/verdict/verdict.ts';
 import { alerts } from '../alerts/shipped.ts';
 import { Serving } from '../archive/serving.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
@@ -48,7 +49,7 @@ function wordsAfter(healthy: ObservedCluster, faulty: ObservedCluster, member: s
       { ...toVerdictResponse(verdict), servers: summariseServers(input.facts, verdict).map(toServerResponse) },
       serving.nowMs,
     ),
-    renderPreflight(toPreflightResponse(preparePreflight(input, { verdict })(member))),
+    renderPreflight(toPreflightResponse(preparePreflight(input, { findings: allFindingsOf(verdict) })(member))),
     renderReport(toReportResponse(serving.report())),
     ...findings.map(({ text }) => text),
     ...verdict.parts.map(({ sentence }) => sentence),

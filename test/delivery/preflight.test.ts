@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { preparePreflight } from '../../src/verdict/preflight/preflight.ts';
-import { computeVerdict } from '../../src/verdict/verdict.ts';
+import { allFindingsOf, computeVerdict } from '../../src/verdict/verdict.ts';
 import { type GivenInput, inputOf } from '../checks/judging.ts';
 import { lxd } from '../verdict/small-cluster.ts';
 
 function ask(given: GivenInput) {
   const input = inputOf(lxd(), given);
-  return preparePreflight(input, { verdict: computeVerdict(input) })('a');
+  return preparePreflight(input, { findings: allFindingsOf(computeVerdict(input)) })('a');
 }
 
 test('for preflight, alerts that reach nobody are only a note', () => {

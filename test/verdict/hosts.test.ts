@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { FilesystemFacts } from '../../src/sources/node/facts.ts';
 import { preparePreflight } from '../../src/verdict/preflight/preflight.ts';
 import type { LatestResult } from '../../src/verdict/records.ts';
-import { findingsOf, type Verdict } from '../../src/verdict/verdict.ts';
+import { allFindingsOf, findingsOf, type Verdict } from '../../src/verdict/verdict.ts';
 import { disk, host } from '../sources/node/hosts.ts';
 import { renderAt, rowsOf, textOf } from '../ui/render.ts';
 import { start, watch } from './assessing.ts';
@@ -91,7 +91,9 @@ test.each([
   read({ ...lxd(), ...withDisks(disk(), disk({ mountpoint: '/var/log' })) });
   for (const node of [withDisks(...disks).node, [{ target: 'c', facts: {}, up: false }]]) {
     const verdict = read({ ...lxd(), node }, 5);
-    const ask = preparePreflight((assessment.records.latest as LatestResult).input, { verdict });
+    const ask = preparePreflight((assessment.records.latest as LatestResult).input, {
+      findings: allFindingsOf(verdict),
+    });
     expect(
       ['a', 'b', 'c'].filter((member) => ask(member).reasons.some(({ check }) => check.startsWith('HostDisk'))),
     ).toEqual(prevented);

@@ -6,7 +6,7 @@ import { listServices } from '../../src/model/services.ts';
 import { Expectations } from '../../src/verdict/expectations/expectations.ts';
 import { stateWord } from '../../src/verdict/headline.ts';
 import { preparePreflight } from '../../src/verdict/preflight/preflight.ts';
-import { findingsOf as listFindings, type Verdict } from '../../src/verdict/verdict.ts';
+import { allFindingsOf, findingsOf as listFindings, type Verdict } from '../../src/verdict/verdict.ts';
 import { findingsOf, inputOf, verdictOf } from '../checks/judging.ts';
 import { type ObservedCluster, viewOf } from '../insights/targets.ts';
 
@@ -168,7 +168,7 @@ test.each([
   expect(listFindings(first).map(({ text }) => text)).toEqual(['incus-net3 has no gateway, during a change']);
   expect(listFindings(third).map(({ sinceMs }) => sinceMs)).toEqual([100_000]);
   const input = inputOf(observed, { nowMs: 100_000 });
-  const { notes } = preparePreflight(input, { verdict: first })('m2');
+  const { notes } = preparePreflight(input, { findings: allFindingsOf(first) })('m2');
   expect(notes).toContainEqual(expect.objectContaining({ check: 'OvnGatewayUnbound' }));
 });
 

@@ -6,7 +6,7 @@ import { limitsConfig } from '../../src/config/limits.ts';
 import { renderRules } from '../../src/rules/render.ts';
 import { preparePreflight } from '../../src/verdict/preflight/preflight.ts';
 import type { LatestResult } from '../../src/verdict/records.ts';
-import { findingsOf, type Verdict } from '../../src/verdict/verdict.ts';
+import { allFindingsOf, findingsOf, type Verdict } from '../../src/verdict/verdict.ts';
 import { lacksPromql, readShipped } from '../alerts/shipped.ts';
 import { createFolder } from '../cli/configure/folder.ts';
 import { runCommand } from '../cli/run-command.ts';
@@ -88,7 +88,9 @@ test('preflight has the same answer, also after the source has stopped', () => {
     const { assessment, read } = watchWithout(...off);
     return [node(50e9), node(0), [{ target: 'c', facts: {}, up: false }]].map((targets) => {
       const verdict = read({ ...lxd(), node: targets }, 5);
-      return preparePreflight((assessment.records.latest as LatestResult).input, { verdict })('a');
+      return preparePreflight((assessment.records.latest as LatestResult).input, { findings: allFindingsOf(verdict) })(
+        'a',
+      );
     });
   };
   const answers = answersWithout(...switchable);

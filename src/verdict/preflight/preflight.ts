@@ -1,4 +1,5 @@
 import type { CheckInput } from '../../checks/check.ts';
+import { causesFirst, type DatedFinding } from '../../checks/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { homeMemberOf, instanceName, knownInstances } from '../../model/index-of-instances.ts';
@@ -8,7 +9,6 @@ import { listPrefixes } from '../../model/services/routing.ts';
 import { thingId } from '../../model/things.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
-import { allFindingsOf, causesFirst, type Verdict } from '../verdict.ts';
 import { judgeCephState } from './ceph.ts';
 import { judgeFreshness, prepareCoverage } from './coverage.ts';
 import { identify } from './identity.ts';
@@ -27,7 +27,7 @@ export type { Preflight } from './result.ts';
 
 interface PreflightOptions {
   /** Its findings become notes. Only those of system disks can change the answer. */
-  readonly verdict?: Verdict;
+  readonly findings?: readonly DatedFinding[];
   /** Why a source has not returned new data after the question, by source name. */
   readonly freshnessFailures?: ReadonlyMap<string, string> | undefined;
 }
@@ -41,14 +41,13 @@ export function preparePreflight(input: CheckInput, options: PreflightOptions = 
   const ofSettings = judgeSettings(input);
   const unread = listUnread(input);
   const listUnits = prepareUnits(input);
-  const faults = options.verdict ? listFaults(options.verdict) : [];
+  const { findings = [] } = options;
+  const faults = listFaults(findings);
   const identity = identify(input.facts);
   const unrequestedStops = (knownInstances(input.facts) ?? [])
     .filter((instance) => hasFailed(instance) || instance.stopReason === 'maintenance')
     .map((instance) => instanceThing(instance).id);
-  const ofDisks = options.verdict
-    ? allFindingsOf(options.verdict).filter(({ subject }) => subject.kind === 'disk')
-    : [];
+  const ofDisks = findings.filter(({ subject }) => subject.kind === 'disk');
   return (member) => {
     const reboot = planReboot(input, member);
     const outcomes = [
@@ -112,8 +111,8 @@ function prepareConditions(cluster: Cluster): Judge {
 const rankOf = ({ isUnknown, when }: Reason): number => (isUnknown ? 2 : 0) + (when === 'then' ? 1 : 0);
 
 /** The faults that no other fault explains, including accepted ones. */
-const listFaults = (verdict: Verdict): readonly Note[] =>
-  allFindingsOf(verdict)
+const listFaults = (findings: readonly DatedFinding[]): readonly Note[] =>
+  findings
     .filter(({ cause, isPending, isUnconfirmed, state }) => !cause && !isPending && (state !== 'info' || isUnconfirmed))
     .toSorted(causesFirst)
     .map(({ check, text, thing }) => ({ text, check, thing }));

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { preparePreflight } from '../../../src/verdict/preflight/preflight.ts';
 import type { LatestResult } from '../../../src/verdict/records.ts';
+import { allFindingsOf } from '../../../src/verdict/verdict.ts';
 import { watchFault } from '../../support/scenarios/with-fault.ts';
 
 const alertsIn = (metrics: string) =>
@@ -22,7 +23,7 @@ test.each([
   const observe = async () => {
     const hasAlerts = alertsIn(await demo.render()).length > 0;
     const { input, verdict } = demo.app.assessment.records.latest as LatestResult;
-    const { answer, reasons } = preparePreflight(input, { verdict })('abydos');
+    const { answer, reasons } = preparePreflight(input, { findings: allFindingsOf(verdict) })('abydos');
     const count = (wanted: string) => verdict.availability.filter(({ condition }) => condition === wanted).length;
     const isMaintenance = verdict.incidents.every((incident) => incident.isMaintenance);
     return {

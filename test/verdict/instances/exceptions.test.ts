@@ -102,7 +102,7 @@ test('preflight gives the same result with and without the keys', () => {
     web.facts = withDisk(95);
     web.end();
     const { input, verdict } = web.after(8);
-    return preparePreflight(input, { verdict })('b');
+    return preparePreflight(input, { findings: allFindingsOf(verdict) })('b');
   });
   expect(strict?.notes.flatMap(({ check }) => check ?? [])).toEqual(
     expect.arrayContaining(['InstanceDown', 'InstanceDiskNearlyFull']),

@@ -1,12 +1,12 @@
 import { type Preflight, preparePreflight } from '../../../src/verdict/preflight/preflight.ts';
-import { computeVerdict } from '../../../src/verdict/verdict.ts';
+import { allFindingsOf, computeVerdict } from '../../../src/verdict/verdict.ts';
 import type { GivenInput } from '../../checks/judging.ts';
 import { inputOf } from '../../checks/judging.ts';
 import type { ObservedCluster, ObservedTarget } from '../../insights/targets.ts';
 
 export function ask(observed: ObservedCluster, name = 'a', given: GivenInput = {}): Preflight {
   const input = inputOf(observed, given);
-  return preparePreflight(input, { verdict: computeVerdict(input) })(name);
+  return preparePreflight(input, { findings: allFindingsOf(computeVerdict(input)) })(name);
 }
 
 /** The answer and the texts of its reasons. */

@@ -1,7 +1,7 @@
 import type { App } from '../../../src/app.ts';
 import { members } from '../../../src/demo/rack.ts';
 import { preparePreflight } from '../../../src/verdict/preflight/preflight.ts';
-import { findingsOf } from '../../../src/verdict/verdict.ts';
+import { allFindingsOf, findingsOf } from '../../../src/verdict/verdict.ts';
 
 interface Item {
   readonly value: string;
@@ -26,7 +26,7 @@ export function look(app: App): Sight {
   for (const { check, fromMs, state, thing, toMs } of history.entries)
     if (toMs === undefined)
       items.set(`history ${check} ${thing}`, { value: state === 'unknown' ? state : 'open', sinceMs: fromMs });
-  const preflight = preparePreflight(latest.input, { verdict });
+  const preflight = preparePreflight(latest.input, { findings: allFindingsOf(verdict) });
   for (const { name } of members) items.set(`preflight ${name}`, { value: preflight(name).answer });
   return { atMs: Date.now(), items };
 }
