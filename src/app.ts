@@ -15,14 +15,14 @@ import { allTargets, type FreshRead, type PoolOptions, type TargetFilter, Target
 import type { InsightResult } from './insights/run-insight.ts';
 import { deriveForSources } from './model/derived.ts';
 import type { FailureImpact } from './model/next-failure/next-failure.ts';
+import { freshSources } from './preflight/coverage.ts';
+import type { Preflight } from './preflight/preflight.ts';
 import { Scraper, SELF_SOURCE } from './telemetry/scraper.ts';
 import type { ProcessErrors } from './telemetry/self-metrics.ts';
-import { Assessment } from './verdict/assessment.ts';
-import { freshSources } from './verdict/preflight/coverage.ts';
-import type { Preflight } from './verdict/preflight/preflight.ts';
+import { Assessment } from './verdict/evaluator.ts';
+import type { Verdict } from './verdict/incidents/verdict.ts';
 import { assessmentSettingsOf } from './verdict/settings.ts';
 import { UpdateSchedule } from './verdict/update-schedule.ts';
-import type { Verdict } from './verdict/verdict.ts';
 
 export interface AppOptions extends ReloadOptions {
   readonly config: Config;

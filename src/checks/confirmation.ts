@@ -1,9 +1,9 @@
 import { merge } from '../engine/merge.ts';
 import { chainOfCauses, findDirectCauses } from './causes.ts';
 import type { CheckInput } from './check.ts';
+import type { Settling } from './delay-rules.ts';
 import type { DatedFinding, Finding, Wait } from './finding.ts';
 import { findingKey, lacksCollector } from './finding.ts';
-import type { Settling } from './settling.ts';
 
 /* The one place that delays findings. The field `settles` of their definitions says when, and for how long. */
 

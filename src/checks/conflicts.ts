@@ -1,9 +1,9 @@
 import type { FactsOf, FactsView } from '../engine/insight.ts';
 import { timing } from '../model/timing.ts';
 import type { WatchedTarget } from './check.ts';
+import type { Settling } from './delay-rules.ts';
 import type { Finding } from './finding.ts';
 import { targetsOf } from './missing-input.ts';
-import type { Settling } from './settling.ts';
 
 /** The target that reported one side of a conflict. */
 export type Side = readonly [source: FactsOf<object>, target: string];

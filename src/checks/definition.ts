@@ -2,8 +2,8 @@ import type { FaultName } from '../engine/fault-names.ts';
 import type { InputName } from '../model/not-verified/item.ts';
 import type { Applies } from './applies.ts';
 import type { Check, CheckInput } from './check.ts';
+import type { Settling } from './delay-rules.ts';
 import { type DatedFinding, type Finding, type Labels, labelSetsOf } from './finding.ts';
-import type { Settling } from './settling.ts';
 import type { Limit } from './template.ts';
 import { type Comment, cluster, type Text, template } from './template.ts';
 

@@ -4,8 +4,8 @@ import { shellWord } from '../engine/shell-word.ts';
 import type { ServerResponse } from '../http/responses/servers.ts';
 import type { VerdictResponse } from '../http/responses/verdict.ts';
 import type { Delivery } from '../model/delivery.ts';
-import { formatEnd } from '../verdict/acceptances/until.ts';
-import { describeCounts, stateWord } from '../verdict/headline.ts';
+import { formatEnd } from '../verdict/silences/acceptances/until.ts';
+import { describeCounts, stateWord } from '../verdict/text/headline.ts';
 import { alignColumns } from './layout.ts';
 
 export type Status = VerdictResponse & { readonly servers: readonly ServerResponse[]; readonly delivery?: Delivery };

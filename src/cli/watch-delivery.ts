@@ -9,8 +9,8 @@ import { describeError } from '../engine/errors.ts';
 import { durationMsOf } from '../engine/units.ts';
 import { formatEndReason } from '../telemetry/end-reason.ts';
 import { formatLocalTime } from '../telemetry/local-time.ts';
-import type { Ending } from '../verdict/endings.ts';
-import { findingsOf } from '../verdict/verdict.ts';
+import type { Ending } from '../verdict/end-reasons.ts';
+import { findingsOf } from '../verdict/incidents/verdict.ts';
 import { ownLabel } from './configure/additions.ts';
 import { describeSite, type Site } from './configure/site.ts';
 

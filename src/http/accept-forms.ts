@@ -2,13 +2,13 @@ import type { App } from '../app.ts';
 import { type DatedFinding, enumerate, type FindingId, findingKey, titleOf } from '../checks/finding.ts';
 import { describeError } from '../engine/errors.ts';
 import type { Confirmation } from '../ui/context.ts';
-import { revoked } from '../verdict/acceptances/acceptance.ts';
-import { appendAcceptances } from '../verdict/acceptances/files.ts';
-import { parseEnd } from '../verdict/acceptances/until.ts';
-import { unplanned } from '../verdict/planned-work/apply.ts';
-import { appendPlannedWork } from '../verdict/planned-work/file.ts';
-import { EVERYTHING, listScopes, parseEndOfWork } from '../verdict/planned-work/work.ts';
-import { findingsOf } from '../verdict/verdict.ts';
+import { findingsOf } from '../verdict/incidents/verdict.ts';
+import { revoked } from '../verdict/silences/acceptances/acceptance.ts';
+import { appendAcceptances } from '../verdict/silences/acceptances/files.ts';
+import { parseEnd } from '../verdict/silences/acceptances/until.ts';
+import { unplanned } from '../verdict/silences/planned-work/apply.ts';
+import { appendPlannedWork } from '../verdict/silences/planned-work/file.ts';
+import { EVERYTHING, listScopes, parseEndOfWork } from '../verdict/silences/planned-work/work.ts';
 import type { FormRefusal } from './refuse-form.ts';
 
 /** What a form asks for, by a function that stores it. */

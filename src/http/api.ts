@@ -4,7 +4,7 @@ import { codeOf, describeError, type ErrorCode } from '../engine/errors.ts';
 import { shareReads } from '../engine/shared-read.ts';
 import { reportOf } from '../report/report.ts';
 import { findWeek, WEEK_HINT } from '../report/weeks.ts';
-import { summariseServers } from '../verdict/servers.ts';
+import { summariseServers } from '../verdict/incidents/servers.ts';
 import { toTargetGroupResponse } from './responses/discovery.ts';
 import { toEventsResponse } from './responses/events.ts';
 import { toPreflightResponse } from './responses/preflight.ts';

@@ -1,8 +1,8 @@
 import { describeCertificates } from '../checks/members/certificates.ts';
 import { DAY_MS } from '../engine/units.ts';
 import { listServedCertificates } from '../model/served-certificates.ts';
+import type { Look } from '../verdict/incidents/states/looks.ts';
 import type { LatestResult } from '../verdict/records.ts';
-import type { Look } from '../verdict/states/looks.ts';
 
 export interface Expiry {
   /** The id of the certificate. */

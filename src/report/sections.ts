@@ -3,7 +3,7 @@ import { capitalized, enumerate, plural } from '../checks/finding.ts';
 import { groupBy } from '../engine/list-at.ts';
 import { DAY_MS, MINUTE_MS } from '../engine/units.ts';
 import { formatDuration } from '../usage/format.ts';
-import { stateWord } from '../verdict/headline.ts';
+import { stateWord } from '../verdict/text/headline.ts';
 import { type Line, lineOfIncident } from './digest.ts';
 import { describeTotal, listIncidentRows } from './incident-rows.ts';
 import { hasRecentSnapshot, type Report } from './report.ts';

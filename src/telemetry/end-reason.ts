@@ -1,4 +1,4 @@
-import type { Ending } from '../verdict/endings.ts';
+import type { Ending } from '../verdict/end-reasons.ts';
 import { formatLocalTime } from './local-time.ts';
 
 const phrases: Readonly<Record<Ending['reason'], string>> = {

@@ -1,7 +1,7 @@
 import { type Emit, gauge } from '../engine/metric.ts';
-import type { Incident } from '../verdict/incidents.ts';
-import { stableTitleOf } from '../verdict/outages/texts.ts';
-import type { Verdict } from '../verdict/verdict.ts';
+import type { Incident } from '../verdict/incidents/incidents.ts';
+import type { Verdict } from '../verdict/incidents/verdict.ts';
+import { stableTitleOf } from '../verdict/text/outage-texts.ts';
 
 /* The cards of the web UI with their order, so that a dashboard does not have to decide again which fault is worst. */
 

@@ -1,7 +1,7 @@
 import { type Emit, gauge, info } from '../engine/metric.ts';
 import type { AlertReport } from '../verdict/alerts/alerts.ts';
+import type { Outages } from '../verdict/outages/lifecycle.ts';
 import type { Outage } from '../verdict/outages/outage.ts';
-import type { Outages } from '../verdict/outages/outages.ts';
 import { formatEndReason } from './end-reason.ts';
 import { formatLocalTime } from './local-time.ts';
 

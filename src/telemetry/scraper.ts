@@ -7,7 +7,7 @@ import type { TargetFilter, TargetPool } from '../engine/target-pool.ts';
 import { expose } from '../engine/text/exposition.ts';
 import type { Families } from '../engine/text/family-text.ts';
 import { SampleBuffer } from '../engine/text/sample-buffer.ts';
-import type { Assessment } from '../verdict/assessment.ts';
+import type { Assessment } from '../verdict/evaluator.ts';
 import type { Evaluation } from '../verdict/records.ts';
 import type { UpdateSchedule } from '../verdict/update-schedule.ts';
 import { createProcessRegistry } from './process-metrics.ts';

@@ -12,11 +12,11 @@ import { formatDuration } from '../usage/format.ts';
 import { isInMemory, type RangeName, ranges } from '../usage/ring.ts';
 import type { Usage } from '../usage/usage.ts';
 import type { HistoryScope, Span } from '../verdict/history/history.ts';
+import type { LastKnown } from '../verdict/incidents/states/last-known.ts';
+import type { States } from '../verdict/incidents/states/states.ts';
+import type { Verdict } from '../verdict/incidents/verdict.ts';
 import type { AnswersByMember } from '../verdict/reboot-answers.ts';
 import type { LatestResult, Records } from '../verdict/records.ts';
-import type { LastKnown } from '../verdict/states/last-known.ts';
-import type { States } from '../verdict/states/states.ts';
-import type { Verdict } from '../verdict/verdict.ts';
 
 /** Data from Prometheus, if its address is configured. */
 export interface MonitoringData {

@@ -1,4 +1,4 @@
-import type { Look } from '../verdict/states/looks.ts';
+import type { Look } from '../verdict/incidents/states/looks.ts';
 
 const shapes: Readonly<Partial<Record<Look, readonly [color: string, path: string]>>> = {
   ok: ['#18794e', 'm4.5 8.4 2.4 2.4 4.6-5.2'],

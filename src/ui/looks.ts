@@ -1,8 +1,8 @@
 import type { DatedFinding } from '../checks/finding.ts';
 import { affectsState, plural } from '../checks/finding.ts';
 import type { ClusterPart } from '../engine/cluster-part.ts';
-import type { Look } from '../verdict/states/looks.ts';
-import { isFine } from '../verdict/states/looks.ts';
+import type { Look } from '../verdict/incidents/states/looks.ts';
+import { isFine } from '../verdict/incidents/states/looks.ts';
 import type { Cluster } from './context.ts';
 
 const lookWords: Readonly<Record<Look, string>> = {

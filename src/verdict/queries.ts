@@ -9,11 +9,11 @@ import { membersByName } from '../model/index-of-members.ts';
 import type { FailureImpact } from '../model/next-failure/next-failure.ts';
 import { osdLosses } from '../model/survival/storage.ts';
 import { listLosses } from '../model/survival.ts';
-import { configOf, configsOf, deriveServices } from './check-input.ts';
-import { type Preflight, preparePreflight } from './preflight/preflight.ts';
+import { type Preflight, preparePreflight } from '../preflight/preflight.ts';
+import { configOf, configsOf, deriveServices } from './findings/check-input.ts';
+import { allFindingsOf } from './incidents/verdict.ts';
 import type { Evaluation } from './records.ts';
 import type { AssessmentSettings } from './settings.ts';
-import { allFindingsOf } from './verdict.ts';
 
 export type InsightFacts = Pick<InsightInput, 'facts' | 'nowMs'>;
 type Insights = AssessmentSettings['insights'];

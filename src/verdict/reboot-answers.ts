@@ -1,9 +1,9 @@
 import { type Clock, systemClock } from '../engine/clock.ts';
 import { yieldIfNeeded } from '../engine/event-loop.ts';
 import { membersByName } from '../model/index-of-members.ts';
-import { type Preflight, preparePreflight } from './preflight/preflight.ts';
+import { type Preflight, preparePreflight } from '../preflight/preflight.ts';
+import { allFindingsOf } from './incidents/verdict.ts';
 import type { Evaluation } from './records.ts';
-import { allFindingsOf } from './verdict.ts';
 
 export type AnswersByMember = ReadonlyMap<string, Preflight>;
 

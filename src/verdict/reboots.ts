@@ -2,9 +2,9 @@ import type { CheckInput } from '../checks/check.ts';
 import { type DatedFinding, isAbsence } from '../checks/finding.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { viewCluster } from '../model/cluster-view.ts';
+import { isAway } from '../model/established/stopped-instances.ts';
 import { instancesByName } from '../model/index-of-instances.ts';
 import { isLeftByServer } from '../model/instances.ts';
-import { isAway } from '../model/lasting/stopped-instances.ts';
 import { thingId } from '../model/things.ts';
 import { timing } from '../model/timing.ts';
 

@@ -17,10 +17,10 @@ import { HistoryFile } from './history/history-file.ts';
 import { mergeEntries } from './history/incident-archive.ts';
 import { Intervals } from './history/intervals.ts';
 import { hasLastedIn, type LogEntry } from './history/log-entry.ts';
-import { type LastKnown, shiftLastKnown, updateLastKnown } from './states/last-known.ts';
-import { listUnmeasuredPools } from './states/readings.ts';
-import type { States } from './states/states.ts';
-import { findingsOf, type Verdict } from './verdict.ts';
+import { type LastKnown, shiftLastKnown, updateLastKnown } from './incidents/states/last-known.ts';
+import { listUnmeasuredPools } from './incidents/states/readings.ts';
+import type { States } from './incidents/states/states.ts';
+import { findingsOf, type Verdict } from './incidents/verdict.ts';
 
 /** The input and the result of one run of the checks. */
 export interface Evaluation {

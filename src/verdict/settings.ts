@@ -6,7 +6,7 @@ import { listOwnCertificates } from '../config/own-certificates.ts';
 import type { ReloadOptions } from '../config/reloader.ts';
 import type { Config } from '../config/schema.ts';
 import { describeSetup } from '../model/not-verified/setup.ts';
-import type { InputSettings } from './check-input.ts';
+import type { InputSettings } from './findings/check-input.ts';
 import { migrateEntries, migrationTo } from './migration.ts';
 
 export interface AssessmentSettings extends InputSettings {

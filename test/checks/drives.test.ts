@@ -5,7 +5,7 @@ import { listers } from '../../src/model/inventories/index.ts';
 import { notReadYet } from '../../src/protocols/daily-reads.ts';
 import { decodeDisks } from '../../src/protocols/lxd/drives.ts';
 import { Learner } from '../../src/verdict/expectations/learner.ts';
-import { computeVerdict } from '../../src/verdict/verdict.ts';
+import { computeVerdict } from '../../src/verdict/incidents/verdict.ts';
 import { type ObservedCluster, viewOf } from '../insights/targets.ts';
 import { renderAt, rowsOf, textOf } from '../ui/render.ts';
 import { findingsOf, inputOf, verdictOf } from './judging.ts';

@@ -4,8 +4,8 @@ import { isFaultState } from '../../src/checks/hardware/sensor-states.ts';
 import { thingOf } from '../../src/model/things.ts';
 import { eventStates } from '../../src/protocols/ipmi/event-states.ts';
 import type { LogFault } from '../../src/sources/bmc/hardware/recent-log.ts';
-import { States } from '../../src/verdict/states/states.ts';
-import { computeVerdict } from '../../src/verdict/verdict.ts';
+import { States } from '../../src/verdict/incidents/states/states.ts';
+import { computeVerdict } from '../../src/verdict/incidents/verdict.ts';
 import { alerts } from '../alerts/shipped.ts';
 import { findingsOf, inputOf, targetsOf, verdictOf } from './judging.ts';
 

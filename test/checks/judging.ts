@@ -7,7 +7,7 @@ import { listLayers } from '../../src/model/layers.ts';
 import type { Override } from '../../src/model/services.ts';
 import { listServices } from '../../src/model/services.ts';
 import { sources } from '../../src/sources/index.ts';
-import { computeVerdict, type Verdict } from '../../src/verdict/verdict.ts';
+import { computeVerdict, type Verdict } from '../../src/verdict/incidents/verdict.ts';
 import { type ObservedCluster, viewOf } from '../insights/targets.ts';
 
 const profiles = new Map(sources.map(({ name, profile }) => [name, profile]));

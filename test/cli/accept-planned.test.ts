@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { appendPlannedWork } from '../../src/verdict/planned-work/file.ts';
+import { appendPlannedWork } from '../../src/verdict/silences/planned-work/file.ts';
 import { temporaryFile } from '../support/temporary.ts';
 import { start, viewsOf } from '../verdict/assessing.ts';
 import { instance, lxd } from '../verdict/small-cluster.ts';

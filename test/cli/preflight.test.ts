@@ -2,7 +2,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { runCli } from '../../src/cli/run.ts';
-import type { Preflight } from '../../src/verdict/preflight/preflight.ts';
+import type { Preflight } from '../../src/preflight/preflight.ts';
 import { withFastTimers } from '../support/fast-timers.ts';
 import { rackwatch } from './program.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { preparePreflight } from '../../src/verdict/preflight/preflight.ts';
-import { allFindingsOf, computeVerdict } from '../../src/verdict/verdict.ts';
+import { preparePreflight } from '../../src/preflight/preflight.ts';
+import { allFindingsOf, computeVerdict } from '../../src/verdict/incidents/verdict.ts';
 import { type GivenInput, inputOf } from '../checks/judging.ts';
 import { lxd } from '../verdict/small-cluster.ts';
 

@@ -8,7 +8,7 @@ import { buildServer } from '../../src/http/server.ts';
 import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
-import { findingsOf } from '../../src/verdict/verdict.ts';
+import { findingsOf } from '../../src/verdict/incidents/verdict.ts';
 import { createFolder, receiversOf } from '../cli/configure/folder.ts';
 import { freePort } from '../support/free-port.ts';
 import { openHttpSink } from '../support/labs/http-sink.ts';

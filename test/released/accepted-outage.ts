@@ -26,7 +26,7 @@ export async function playAcceptedOutage(site: Site) {
   const acceptances = findings
     .filter((finding) => finding.state === 'broken')
     .map(({ check, thing }) => ({ check, thing, ...end }));
-  (await load('verdict/acceptances/files')).appendAcceptances(stateFile, acceptances);
+  (await load('verdict/silences/acceptances/files')).appendAcceptances(stateFile, acceptances);
   await pass(site, 1);
   const accepted = await readVerdict(site);
   state.start(instance(INSTANCE));

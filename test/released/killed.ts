@@ -69,9 +69,9 @@ async function addPause({ instance, load, time }: Site, stateFile: string): Prom
 async function planAndAccept({ load, stateFile, time }: Site): Promise<void> {
   const untilMs = time.nowMs + HOUR_MS;
   const work = { thing: 'server.langara', name: 'langara', untilMs };
-  (await load('verdict/planned-work/file')).appendPlannedWork(stateFile, work);
+  (await load('verdict/silences/planned-work/file')).appendPlannedWork(stateFile, work);
   const acceptance = { check: 'HostDiskReadOnly', thing: 'disk.abydos./', untilMs, endsWithFault: true };
-  (await load('verdict/acceptances/files')).appendAcceptances(stateFile, [acceptance]);
+  (await load('verdict/silences/acceptances/files')).appendAcceptances(stateFile, [acceptance]);
 }
 
 /** Copies the state folder of the running application. A placeholder replaces the host name in the lock. */

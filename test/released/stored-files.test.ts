@@ -3,10 +3,10 @@ import { readOrigin } from '../../src/cli/configure/debian.ts';
 import { readRecord } from '../../src/cli/configure/setup-record.ts';
 import { readReloadResult } from '../../src/cli/runtime-files.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
-import { readAcceptances } from '../../src/verdict/acceptances/files.ts';
-import { readSeenFaults } from '../../src/verdict/acceptances/seen-faults.ts';
 import { HistoryFile } from '../../src/verdict/history/history-file.ts';
-import { readPlannedWork } from '../../src/verdict/planned-work/file.ts';
+import { readAcceptances } from '../../src/verdict/silences/acceptances/files.ts';
+import { readSeenFaults } from '../../src/verdict/silences/acceptances/seen-faults.ts';
+import { readPlannedWork } from '../../src/verdict/silences/planned-work/file.ts';
 import { linesOf, pathOf, read, releasesWith } from './releases.ts';
 
 // A running rackwatch drops old spans and faults, so these tests read the files at the time of their recording.

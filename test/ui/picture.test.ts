@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { allItems } from '../../src/ui/rack/item.ts';
-import { computeVerdict } from '../../src/verdict/verdict.ts';
+import { computeVerdict } from '../../src/verdict/incidents/verdict.ts';
 import { inputOf, verdictOf } from '../checks/judging.ts';
 import { type ObservedCluster, viewOf } from '../insights/targets.ts';
 import { pictureOf, renderAt } from './render.ts';

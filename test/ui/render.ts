@@ -11,8 +11,8 @@ import type { Rack } from '../../src/ui/rack/item.ts';
 import { buildRack } from '../../src/ui/rack/model.ts';
 import { renderLive } from '../../src/ui/render.tsx';
 import { views } from '../../src/ui/routes.ts';
+import { computeVerdict, type Verdict } from '../../src/verdict/incidents/verdict.ts';
 import { type LatestResult, Records } from '../../src/verdict/records.ts';
-import { computeVerdict, type Verdict } from '../../src/verdict/verdict.ts';
 import { inputOf } from '../checks/judging.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 

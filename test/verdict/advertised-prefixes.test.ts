@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { worst } from '../../src/checks/finding.ts';
 import { appendAcceptances } from '../../src/verdict/expectations/state-file.ts';
-import { findingsOf } from '../../src/verdict/verdict.ts';
+import { findingsOf } from '../../src/verdict/incidents/verdict.ts';
 import { temporaryFile } from '../support/temporary.ts';
 import { start, watch } from './assessing.ts';
 import { instance, lxd, provider, router } from './small-cluster.ts';

@@ -4,9 +4,9 @@ import { expectationsConfig } from '../../src/config/expectations.ts';
 import type { TargetView } from '../../src/engine/target.ts';
 import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
-import { Assessment } from '../../src/verdict/assessment.ts';
+import { Assessment } from '../../src/verdict/evaluator.ts';
+import type { Verdict } from '../../src/verdict/incidents/verdict.ts';
 import type { AssessmentSettings } from '../../src/verdict/settings.ts';
-import type { Verdict } from '../../src/verdict/verdict.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 
 /** The assessment of a `serve` that has just started. */

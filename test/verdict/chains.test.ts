@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { MINUTE_MS } from '../../src/engine/units.ts';
-import { findingsOf } from '../../src/verdict/verdict.ts';
+import { findingsOf } from '../../src/verdict/incidents/verdict.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 import { disk, host } from '../sources/node/hosts.ts';
 import { temporaryFile } from '../support/temporary.ts';

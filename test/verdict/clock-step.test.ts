@@ -5,7 +5,7 @@ import { parseConfig } from '../../src/config/problems.ts';
 import { configSchema } from '../../src/config/schema.ts';
 import { defineSource } from '../../src/engine/source.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
-import { findingsOf } from '../../src/verdict/verdict.ts';
+import { findingsOf } from '../../src/verdict/incidents/verdict.ts';
 import { createClock } from '../demo/manual-clock.ts';
 import { fakeProfile } from '../support/fakes/profile.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { TargetView } from '../../src/engine/target.ts';
-import { findingsOf } from '../../src/verdict/verdict.ts';
+import { findingsOf } from '../../src/verdict/incidents/verdict.ts';
 import { start, viewsOf } from './assessing.ts';
 
 interface Answer {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TargetView } from '../../src/engine/target.ts';
-import { findingsOf } from '../../src/verdict/verdict.ts';
+import { findingsOf } from '../../src/verdict/incidents/verdict.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 import { start, viewsOf } from './assessing.ts';
 import { ceph, instance, lxd } from './small-cluster.ts';

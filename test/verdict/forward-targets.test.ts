@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findingsOf, type Verdict } from '../../src/verdict/verdict.ts';
+import { findingsOf, type Verdict } from '../../src/verdict/incidents/verdict.ts';
 import { temporaryFile } from '../support/temporary.ts';
 import { start, watch } from './assessing.ts';
 import { guest, link, network } from './guests.ts';

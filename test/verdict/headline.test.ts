@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { listLayers } from '../../src/model/layers.ts';
-import { findingsOf } from '../../src/verdict/verdict.ts';
+import { findingsOf } from '../../src/verdict/incidents/verdict.ts';
 import { targetsOf, verdictOf } from '../checks/judging.ts';
 import { viewOf } from '../insights/targets.ts';
 import { watch } from './assessing.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findingsOf, type Verdict } from '../../src/verdict/verdict.ts';
+import { findingsOf, type Verdict } from '../../src/verdict/incidents/verdict.ts';
 import { host } from '../sources/node/hosts.ts';
 import { watch } from './assessing.ts';
 import { lxd } from './small-cluster.ts';

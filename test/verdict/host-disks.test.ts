@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createMemory, rememberNames } from '../../src/engine/memory.ts';
 import { readHost } from '../../src/protocols/node-exporter/host-reader.ts';
 import { type FilesystemFacts, WRITABLE_DISK } from '../../src/sources/node/facts.ts';
-import { findingsOf, type Verdict } from '../../src/verdict/verdict.ts';
+import { findingsOf, type Verdict } from '../../src/verdict/incidents/verdict.ts';
 import { disk, host } from '../sources/node/hosts.ts';
 import { renderAt, rowsOf } from '../ui/render.ts';
 import { watch } from './assessing.ts';

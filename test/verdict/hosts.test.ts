@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { preparePreflight } from '../../src/preflight/preflight.ts';
 import type { FilesystemFacts } from '../../src/sources/node/facts.ts';
-import { preparePreflight } from '../../src/verdict/preflight/preflight.ts';
+import { allFindingsOf, findingsOf, type Verdict } from '../../src/verdict/incidents/verdict.ts';
 import type { LatestResult } from '../../src/verdict/records.ts';
-import { allFindingsOf, findingsOf, type Verdict } from '../../src/verdict/verdict.ts';
 import { disk, host } from '../sources/node/hosts.ts';
 import { renderAt, rowsOf, textOf } from '../ui/render.ts';
 import { start, watch } from './assessing.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Assessment } from '../../src/verdict/assessment.ts';
+import type { Assessment } from '../../src/verdict/evaluator.ts';
 import { collectGarbage } from '../support/collect-garbage.ts';
 import { eventually } from '../support/eventually.ts';
 import { watchRack } from './watched-rack.ts';

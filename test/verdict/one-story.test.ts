@@ -3,7 +3,7 @@ import { faults } from '../../src/checks/index.ts';
 import { DAY_MS } from '../../src/engine/units.ts';
 import { toVerdictResponse } from '../../src/http/responses/verdict.ts';
 import { listDiagnoses } from '../../src/verdict/alerts/diagnoses.ts';
-import { computeVerdict, listLostInstances, type Verdict } from '../../src/verdict/verdict.ts';
+import { computeVerdict, listLostInstances, type Verdict } from '../../src/verdict/incidents/verdict.ts';
 import { inputOf } from '../checks/judging.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 import { ceph, instance, lxd, provider } from './small-cluster.ts';

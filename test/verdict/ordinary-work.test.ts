@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { expectationsConfig } from '../../src/config/expectations.ts';
 import { networkTitle } from '../../src/model/index-of-networks.ts';
 import { listServices } from '../../src/model/services.ts';
+import { preparePreflight } from '../../src/preflight/preflight.ts';
 import { Expectations } from '../../src/verdict/expectations/expectations.ts';
-import { stateWord } from '../../src/verdict/headline.ts';
-import { preparePreflight } from '../../src/verdict/preflight/preflight.ts';
-import { allFindingsOf, findingsOf as listFindings, type Verdict } from '../../src/verdict/verdict.ts';
+import { allFindingsOf, findingsOf as listFindings, type Verdict } from '../../src/verdict/incidents/verdict.ts';
+import { stateWord } from '../../src/verdict/text/headline.ts';
 import { findingsOf, inputOf, verdictOf } from '../checks/judging.ts';
 import { type ObservedCluster, viewOf } from '../insights/targets.ts';
 

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { appendAcceptances } from '../../src/verdict/acceptances/files.ts';
+import { appendAcceptances } from '../../src/verdict/silences/acceptances/files.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 import { temporaryFile } from '../support/temporary.ts';
 import { start, viewsOf } from './assessing.ts';

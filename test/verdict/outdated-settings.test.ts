@@ -4,7 +4,7 @@ import { parseConfig } from '../../src/config/problems.ts';
 import { configSchema } from '../../src/config/schema.ts';
 import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
-import { findingsOf } from '../../src/verdict/verdict.ts';
+import { findingsOf } from '../../src/verdict/incidents/verdict.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 import { temporaryFile } from '../support/temporary.ts';
 import { start, viewsOf } from './assessing.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { HOUR_MS } from '../../src/engine/units.ts';
 import { decodeHost } from '../../src/protocols/node-exporter/decode.ts';
-import { findingsOf, type Verdict } from '../../src/verdict/verdict.ts';
+import { findingsOf, type Verdict } from '../../src/verdict/incidents/verdict.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 import { amd, type Chip, chip, intel, nvme, pageOf, sata } from '../sources/node/chips.ts';
 import { healthyMachines } from '../sources/node/healthy-machines.ts';

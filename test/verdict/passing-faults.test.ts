@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { TargetView } from '../../src/engine/target.ts';
-import { stateWord } from '../../src/verdict/headline.ts';
-import type { Verdict } from '../../src/verdict/verdict.ts';
-import { findingsOf } from '../../src/verdict/verdict.ts';
+import type { Verdict } from '../../src/verdict/incidents/verdict.ts';
+import { findingsOf } from '../../src/verdict/incidents/verdict.ts';
+import { stateWord } from '../../src/verdict/text/headline.ts';
 import { inputOf, verdictOf } from '../checks/judging.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 import { start, viewsOf, watch } from './assessing.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findingsOf } from '../../src/verdict/verdict.ts';
+import { findingsOf } from '../../src/verdict/incidents/verdict.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 import { collectOnce } from '../sources/lxd/collect.ts';
 import { cluster as answers } from '../sources/lxd/fake-cluster.ts';

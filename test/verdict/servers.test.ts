@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { summariseServers } from '../../src/verdict/incidents/servers.ts';
 import type { LatestResult } from '../../src/verdict/records.ts';
-import { summariseServers } from '../../src/verdict/servers.ts';
 import { Serving } from '../archive/serving.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 import { instance, lxd } from './small-cluster.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { TargetView } from '../../src/engine/target.ts';
-import { adviceOf } from '../../src/verdict/advice.ts';
-import { isUrgent } from '../../src/verdict/outages/signs.ts';
+import { isUrgent } from '../../src/verdict/outages/triggers.ts';
+import { adviceOf } from '../../src/verdict/text/advice.ts';
 import { temporaryFile } from '../support/temporary.ts';
 import { start, viewsOf } from './assessing.ts';
 

@@ -4,7 +4,7 @@ import { rememberedTargets } from '../../src/model/probes/remembered.ts';
 import { thingOf } from '../../src/model/things.ts';
 import { lookOfSection } from '../../src/ui/tabs.ts';
 import { listDiagnoses } from '../../src/verdict/alerts/diagnoses.ts';
-import { findingsOf } from '../../src/verdict/verdict.ts';
+import { findingsOf } from '../../src/verdict/incidents/verdict.ts';
 import { renderAt } from '../ui/render.ts';
 import { viewsOf } from './assessing.ts';
 import { observe, START_MS } from './events/observing.ts';

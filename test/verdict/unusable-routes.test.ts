@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parsePrefixPaths, parseTable } from '../../src/sources/frr/router/bgp-routes.ts';
-import { findingsOf, type Verdict } from '../../src/verdict/verdict.ts';
+import { findingsOf, type Verdict } from '../../src/verdict/incidents/verdict.ts';
 import { watch } from './assessing.ts';
 import { network } from './guests.ts';
 import { lxd, provider } from './small-cluster.ts';

@@ -10,7 +10,7 @@ import { buildServer } from '../../src/http/server.ts';
 import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
-import { findingsOf } from '../../src/verdict/verdict.ts';
+import { findingsOf } from '../../src/verdict/incidents/verdict.ts';
 import { configFile } from '../cli/program.ts';
 import { eventually } from '../support/eventually.ts';
 import { temporaryFile } from '../support/temporary.ts';

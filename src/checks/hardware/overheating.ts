@@ -16,8 +16,8 @@ import {
 import type { Applies } from '../applies.ts';
 import type { CheckContext, LacksInput } from '../check.ts';
 import { defineFault, findingsOfCheck } from '../definition.ts';
+import type { Settling } from '../delay-rules.ts';
 import type { DatedFinding, Fault, Finding } from '../finding.ts';
-import type { Settling } from '../settling.ts';
 import { template } from '../template.ts';
 
 /** Many CPUs touch their limit at the start of a heavy task, until the fan has sped up. */

@@ -19,8 +19,8 @@ import { timing } from '../../model/timing.ts';
 import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import type { CheckContext, CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfCheck, mutedWithMember } from '../definition.ts';
+import { waitsAtMost } from '../delay-rules.ts';
 import type { Fault, Wait } from '../finding.ts';
-import { waitsAtMost } from '../settling.ts';
 import { template } from '../template.ts';
 import { networkIds, ofSegmentOr, type PortFault, portThing, withSegmentFaults } from './port-faults.ts';
 

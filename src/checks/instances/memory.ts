@@ -8,10 +8,10 @@ import type { MissingInput } from '../check.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { type Counter, countsOf, totalOf } from '../counts.ts';
 import { defineFault, type FaultDefinition, inProject, projectOption, projectSuffix } from '../definition.ts';
+import { ifItLasts } from '../delay-rules.ts';
 import type { Fault, Finding } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
 import { untilCounted } from '../missing-input.ts';
-import { ifItLasts } from '../settling.ts';
 import { template } from '../template.ts';
 import { isOfInstanceInUse, mayBeInUse } from './in-use.ts';
 

@@ -20,9 +20,9 @@ import {
   projectSuffix,
   type SelectFindings,
 } from '../definition.ts';
+import { afterAChange } from '../delay-rules.ts';
 import { isAbsence, ofMember } from '../finding.ts';
 import { fromHistory, heldAs, heldLxd } from '../recordings.ts';
-import { afterAChange } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
 import { commandToMoveBack, commandToStart } from './commands.ts';
 import { findDownInstances, instanceFields, pluralStopHints, whileItMayRestart } from './stopped.ts';

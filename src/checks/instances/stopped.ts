@@ -14,9 +14,9 @@ import { frrFacts } from '../../sources/frr/facts.ts';
 import { haproxyFacts } from '../../sources/haproxy/facts.ts';
 import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import type { CheckContext, WatchedTarget } from '../check.ts';
+import type { Settling } from '../delay-rules.ts';
 import { dependingOn, type Fault } from '../finding.ts';
 import { findEarlierFaults } from '../members/earlier-faults.ts';
-import type { Settling } from '../settling.ts';
 import { networkIds } from './port-faults.ts';
 
 export const instanceFields = (instance: InstanceFacts) => ({

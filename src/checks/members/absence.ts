@@ -5,10 +5,10 @@ import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { withSeveralServers } from '../applies.ts';
 import { allOf } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
+import { ifItLasts } from '../delay-rules.ts';
 import type { Finding } from '../finding.ts';
 import { forEachServer, needsBmc } from '../hardware/servers.ts';
 import { heldForeign } from '../recordings.ts';
-import { ifItLasts } from '../settling.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 import { findMemberFaults } from './worst-fault.ts';
 

@@ -8,9 +8,9 @@ import { driverOf, type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { type FindOnTarget, forEachTarget } from '../check.ts';
 import { choosePattern } from '../commands.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { afterAChange } from '../delay-rules.ts';
 import { dependingOn, type Fault, ofMember } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
-import { afterAChange } from '../settling.ts';
 import { delay, type Limit, type Limits, template } from '../template.ts';
 
 /** The fields of a fault that identify a storage pool. Shared pools have no member. */

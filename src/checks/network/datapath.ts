@@ -2,10 +2,10 @@ import { thingOf } from '../../model/things.ts';
 import { ovnFacts, type VswitchFacts } from '../../sources/ovn/facts.ts';
 import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { ifItRepeats } from '../delay-rules.ts';
 import { ofMember } from '../finding.ts';
 import { countLimit, ratioLimit } from '../limit.ts';
 import { heldAs, heldPerInstance } from '../recordings.ts';
-import { ifItRepeats } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
 
 export const noVswitch: VswitchFacts = { member: '', failedInterfaces: [], uplinks: [] };

@@ -8,10 +8,10 @@ import { thingId } from '../../model/things.ts';
 import type { CheckContext } from '../check.ts';
 import type { FaultDefinition } from '../definition.ts';
 import { defineFault } from '../definition.ts';
+import { ifItLasts } from '../delay-rules.ts';
 import type { Fault } from '../finding.ts';
 import { enumerate, memberSuffix } from '../finding.ts';
 import { STATE_DELAY_SECONDS } from '../instances/addresses.ts';
-import { ifItLasts } from '../settling.ts';
 import { template } from '../template.ts';
 
 const forwardTargetMissing = defineFault({

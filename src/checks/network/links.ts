@@ -18,8 +18,8 @@ import {
   mutedInMaintenance,
   mutedWithMember,
 } from '../definition.ts';
+import { afterAChange } from '../delay-rules.ts';
 import type { Fault } from '../finding.ts';
-import { afterAChange } from '../settling.ts';
 import { delay, template } from '../template.ts';
 import { cableAction } from './cable-action.ts';
 

@@ -15,9 +15,9 @@ import {
   projectOption,
   projectSuffix,
 } from '../definition.ts';
+import { afterAChange } from '../delay-rules.ts';
 import { type Fault, ofMember } from '../finding.ts';
 import { ratioLimit } from '../limit.ts';
-import { afterAChange } from '../settling.ts';
 import { delay, template } from '../template.ts';
 
 /** The server only reports why a network failed to start in a warning. */

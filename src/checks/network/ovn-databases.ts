@@ -10,8 +10,8 @@ import {
   mutedWithMember,
   type SelectFindings,
 } from '../definition.ts';
+import { ifItRepeats } from '../delay-rules.ts';
 import { type Fault, ofMember } from '../finding.ts';
-import { ifItRepeats } from '../settling.ts';
 import { delay, template } from '../template.ts';
 
 /** If no server answers, the only finding is OvnSilent. It then stands for each of them. */

@@ -6,10 +6,10 @@ import { networkOfExternalPort, ovnFacts } from '../../sources/ovn/facts.ts';
 import { withSeveralServers } from '../applies.ts';
 import { forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance, mutedWithMember, networkName } from '../definition.ts';
+import { afterAChange } from '../delay-rules.ts';
 import { affectedNetwork, enumerate, type Fault } from '../finding.ts';
 import { amountLimit, inWords } from '../limit.ts';
 import { held, heldAs } from '../recordings.ts';
-import { afterAChange } from '../settling.ts';
 import { cluster, delay, promql, template } from '../template.ts';
 
 const ovnGatewayUnbound = defineFault({

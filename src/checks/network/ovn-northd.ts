@@ -3,11 +3,11 @@ import { MAX_CHANGE_DELAY_MS, type OvnFacts, ovnFacts } from '../../sources/ovn/
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { type Counter, countsOf } from '../counts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { ifItRepeats } from '../delay-rules.ts';
 import type { Fault } from '../finding.ts';
 import { flappingCheck } from '../flapping.ts';
 import { amountLimit } from '../limit.ts';
 import { untilWatched } from '../missing-input.ts';
-import { ifItRepeats } from '../settling.ts';
 import { delay, template } from '../template.ts';
 import { listServersWithoutQuorum } from './ovn-databases.ts';
 

@@ -10,9 +10,9 @@ import { type OvnFacts, ovnFacts, type PortFacts } from '../../sources/ovn/facts
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { ifTwoSidesRepeat } from '../conflicts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember, projectSuffix } from '../definition.ts';
+import { afterAChange, ifItLasts } from '../delay-rules.ts';
 import type { Fault } from '../finding.ts';
 import { dependenciesOf } from '../services/programs.ts';
-import { afterAChange, ifItLasts } from '../settling.ts';
 import { delay, template } from '../template.ts';
 
 const ovnPortMisplaced = defineFault({

@@ -8,10 +8,10 @@ import { ovnFacts, type TunnelFacts } from '../../sources/ovn/facts.ts';
 import { withSeveralServers } from '../applies.ts';
 import { type CheckInput, type Find, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
+import { afterAChange } from '../delay-rules.ts';
 import { actionWithHint, enumerate, type Fault } from '../finding.ts';
 import { flappingCheck } from '../flapping.ts';
 import { amountLimit } from '../limit.ts';
-import { afterAChange } from '../settling.ts';
 import { delay, template } from '../template.ts';
 
 const meshLinksBetween = (facts: CheckInput['facts'], member: string, peer: string): readonly string[] =>

@@ -1,7 +1,7 @@
 import { LOSS_ROUNDS, probesFacts } from '../../sources/probes/facts.ts';
 import type { FaultDefinition } from '../definition.ts';
 import { defineFault, mutedInMaintenance } from '../definition.ts';
-import { ifItRepeats } from '../settling.ts';
+import { ifItRepeats } from '../delay-rules.ts';
 import { cluster, delay, template } from '../template.ts';
 import { findCutOffProbes, findProbeFaults, inALaterRound, lacksProbe, maxLosses } from './faults.ts';
 

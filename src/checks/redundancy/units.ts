@@ -1,5 +1,5 @@
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
-import { afterAChange, onlyFor } from '../settling.ts';
+import { afterAChange, onlyFor } from '../delay-rules.ts';
 import { cluster, template } from '../template.ts';
 import { belowMinimum, faultsOfUnits, findMissingUnits, isUncounted, withoutSpareUnit } from './missing-units.ts';
 

@@ -7,8 +7,8 @@ import { idsOfUnusableRoutes, unusableRoutes } from '../../model/routes/unusable
 import { thingId, thingOf } from '../../model/things.ts';
 import type { CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
+import { afterAChange } from '../delay-rules.ts';
 import { enumerate } from '../finding.ts';
-import { afterAChange } from '../settling.ts';
 import { template } from '../template.ts';
 
 const routeMissing = defineFault({

@@ -8,8 +8,8 @@ import { thingId, thingOf } from '../../model/things.ts';
 import { defaultRoutes, frrFacts } from '../../sources/frr/facts.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { defineFault } from '../definition.ts';
+import { afterAChange } from '../delay-rules.ts';
 import { enumerate, type Fault } from '../finding.ts';
-import { afterAChange } from '../settling.ts';
 import { template } from '../template.ts';
 
 const isDefault = (prefix: string): boolean => prefix === defaultRoutes[familyOf(prefix)];

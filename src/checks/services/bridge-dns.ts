@@ -6,9 +6,9 @@ import { dnsThing } from '../../model/things-of-facts.ts';
 import { lxdFacts, type NetworkFacts } from '../../sources/lxd/facts.ts';
 import type { CheckInput } from '../check.ts';
 import { clientOf } from '../commands.ts';
+import type { Settling } from '../delay-rules.ts';
 import { type Fault, type Finding, memberSuffix, ofMember } from '../finding.ts';
 import { unreadIf } from '../missing-input.ts';
-import type { Settling } from '../settling.ts';
 
 const bridgeOf = (thing: string, { facts }: CheckInput): BridgeDns | undefined =>
   [...bridgeDnsByServer(facts).values()].find(({ server }) => dnsThing(server).id === thing);

@@ -3,10 +3,10 @@ import { programThing } from '../../model/things-of-facts.ts';
 import { type Frontend, type HaproxyFacts, haproxyFacts } from '../../sources/haproxy/facts.ts';
 import type { CheckInput, Find } from '../check.ts';
 import { defineFault, type FaultDefinition, findingsOfCheck, mutedWithMember } from '../definition.ts';
+import { ifItRepeats } from '../delay-rules.ts';
 import { type Fault, plural } from '../finding.ts';
 import { countLimit, ratioLimit } from '../limit.ts';
 import { heldForeign } from '../recordings.ts';
-import { ifItRepeats } from '../settling.ts';
 import { type Limits, promql, template } from '../template.ts';
 import { checkControlChannel, isOfOneProgram, memberAndDependenciesOf } from './programs.ts';
 

@@ -11,8 +11,8 @@ import {
   findingsOfChecks,
   mutedWithMember,
 } from '../definition.ts';
+import { ifItRepeats } from '../delay-rules.ts';
 import { held } from '../recordings.ts';
-import { ifItRepeats } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
 import { dnsIdsOf } from './dns-servers.ts';
 import { checkControlChannel, isOfOneProgram, memberAndDependenciesOf } from './programs.ts';

@@ -10,7 +10,7 @@ import { type BackendFacts, type OvnFacts, ovnFacts, type VirtualServiceFacts } 
 import { servedBy } from '../affected-instances.ts';
 import { allOf, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance, networkName } from '../definition.ts';
-import { afterAChange } from '../settling.ts';
+import { afterAChange } from '../delay-rules.ts';
 import { delay, template } from '../template.ts';
 import { findListedBackends, findListedOutages } from './listed-backends.ts';
 import { dependenciesOf } from './programs.ts';

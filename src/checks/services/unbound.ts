@@ -6,9 +6,9 @@ import {
   findingsOfChecks,
   mutedWithMember,
 } from '../definition.ts';
+import { ifItRepeats } from '../delay-rules.ts';
 import { countLimit, ratioLimit } from '../limit.ts';
 import { held, heldAs, recorded } from '../recordings.ts';
-import { ifItRepeats } from '../settling.ts';
 import { cluster, promql, template } from '../template.ts';
 import { dnsIdsOf } from './dns-servers.ts';
 import { checkControlChannel, isOfOneProgram } from './programs.ts';

@@ -6,9 +6,9 @@ import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../check.ts';
 import { bothFrom, ifTwoSidesRepeat } from '../conflicts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
+import { ifItIsStuck, ifItRepeats } from '../delay-rules.ts';
 import { dependingOn, enumerate, type Fault, ofMember } from '../finding.ts';
 import { awaitedIf } from '../missing-input.ts';
-import { ifItIsStuck, ifItRepeats } from '../settling.ts';
 import { delay, template } from '../template.ts';
 import { duringAnOutage, evenIfStale, ifFresh } from './freshness.ts';
 

@@ -5,9 +5,9 @@ import { cephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../check.ts';
 import { type Counter, countsOf } from '../counts.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
+import { ifItLasts } from '../delay-rules.ts';
 import { type Fault, plural } from '../finding.ts';
 import { amountLimit } from '../limit.ts';
-import { ifItLasts } from '../settling.ts';
 import { template } from '../template.ts';
 import { evenIfStale } from './freshness.ts';
 

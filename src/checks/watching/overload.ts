@@ -1,9 +1,9 @@
 import { thingOf } from '../../model/things.ts';
 import type { CheckInput, WatchedTarget } from '../check.ts';
 import { defineFault } from '../definition.ts';
+import { ifItRepeats } from '../delay-rules.ts';
 import { enumerate, type Fault } from '../finding.ts';
 import { awaitedIf } from '../missing-input.ts';
-import { ifItRepeats } from '../settling.ts';
 import { delay, template } from '../template.ts';
 
 const cpu = thingOf('program', 'rackwatch', 'cpu');

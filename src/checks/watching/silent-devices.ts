@@ -1,6 +1,6 @@
 import { defineFault, type FaultDefinition } from '../definition.ts';
+import { ifItRepeats } from '../delay-rules.ts';
 import { heldForeign } from '../recordings.ts';
-import { ifItRepeats } from '../settling.ts';
 import { delay, promql, template } from '../template.ts';
 import { findUnreachableTargets } from './unreachable.ts';
 

@@ -1,5 +1,5 @@
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
-import { ifItRepeats } from '../settling.ts';
+import { ifItRepeats } from '../delay-rules.ts';
 import { delay, template } from '../template.ts';
 import { findUnreachableTargets } from './unreachable.ts';
 

@@ -9,10 +9,10 @@ import {
   mutedWithMember,
   type SelectFindings,
 } from '../definition.ts';
+import { ifItRepeats } from '../delay-rules.ts';
 import { type DatedFinding, labelSetsOf } from '../finding.ts';
 import { releasedConstant } from '../limit.ts';
 import { findMemberFaults } from '../members/worst-fault.ts';
-import { ifItRepeats } from '../settling.ts';
 import { delay, template } from '../template.ts';
 import { lostServices, namingServers } from './blackout-alerts.ts';
 import { clusterCertificateChanged } from './new-certificate.ts';

@@ -1,10 +1,10 @@
 import { type FindingId, findingKey, plural, rankOf } from '../../checks/finding.ts';
 import { plainText } from '../../engine/plain-text.ts';
 import { shellWord } from '../../engine/shell-word.ts';
-import { type Acceptance, covers } from '../../verdict/acceptances/acceptance.ts';
-import { acceptCommand, acceptWith, suggestedDay } from '../../verdict/acceptances/command.ts';
-import type { SeenFault } from '../../verdict/acceptances/seen-faults.ts';
-import { formatEnd } from '../../verdict/acceptances/until.ts';
+import { type Acceptance, covers } from '../../verdict/silences/acceptances/acceptance.ts';
+import { acceptCommand, acceptWith, suggestedDay } from '../../verdict/silences/acceptances/command.ts';
+import type { SeenFault } from '../../verdict/silences/acceptances/seen-faults.ts';
+import { formatEnd } from '../../verdict/silences/acceptances/until.ts';
 import { type Installation, readNamedAcceptances } from './recent-faults.ts';
 
 export const formatId = ({ check, thing }: FindingId): string => `${shellWord(check)} ${shellWord(thing)}`;

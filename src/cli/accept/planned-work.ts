@@ -1,8 +1,8 @@
 import { plainText } from '../../engine/plain-text.ts';
 import { shellWord } from '../../engine/shell-word.ts';
-import { findByName } from '../../verdict/acceptances/select.ts';
-import { formatEnd } from '../../verdict/acceptances/until.ts';
-import { appendPlannedWork, readPlannedWork } from '../../verdict/planned-work/file.ts';
+import { findByName } from '../../verdict/silences/acceptances/select.ts';
+import { formatEnd } from '../../verdict/silences/acceptances/until.ts';
+import { appendPlannedWork, readPlannedWork } from '../../verdict/silences/planned-work/file.ts';
 import {
   EVERYTHING,
   LIMITS_OF_WORK,
@@ -11,7 +11,7 @@ import {
   scopeOfInstance,
   scopeOfServer,
   type WorkScope,
-} from '../../verdict/planned-work/work.ts';
+} from '../../verdict/silences/planned-work/work.ts';
 import type { CliOptions } from '../options.ts';
 import { print, section } from './list.ts';
 import { type Installation, readRecentFaults } from './recent-faults.ts';

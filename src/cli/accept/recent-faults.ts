@@ -1,8 +1,8 @@
 import { findingKey } from '../../checks/finding.ts';
-import { type Acceptance, isInForce } from '../../verdict/acceptances/acceptance.ts';
-import { readAcceptances } from '../../verdict/acceptances/files.ts';
-import { readSeenFaults, type SeenFault } from '../../verdict/acceptances/seen-faults.ts';
-import type { WorkScope } from '../../verdict/planned-work/work.ts';
+import { type Acceptance, isInForce } from '../../verdict/silences/acceptances/acceptance.ts';
+import { readAcceptances } from '../../verdict/silences/acceptances/files.ts';
+import { readSeenFaults, type SeenFault } from '../../verdict/silences/acceptances/seen-faults.ts';
+import type { WorkScope } from '../../verdict/silences/planned-work/work.ts';
 
 /** The processes of one configuration. */
 export interface Installation {

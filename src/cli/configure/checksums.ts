@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import * as z from 'zod';
-import { unreadableName } from '../../verdict/files/versioned-file.ts';
+import { unreadableName } from '../../verdict/store/versioned-file.ts';
 
 export interface ChecksumLocation {
   readonly folder: string;

@@ -4,7 +4,7 @@ import type { Config } from '../../config/schema.ts';
 import { describeError } from '../../engine/errors.ts';
 import type { FaultName } from '../../engine/fault-names.ts';
 import { JsonApi } from '../../protocols/prometheus/api.ts';
-import type { Incident } from '../../verdict/incidents.ts';
+import type { Incident } from '../../verdict/incidents/incidents.ts';
 import { integrationOf, listReceivers } from '../configure/receivers.ts';
 import { withAlertmanager } from '../weekly/alertmanager.ts';
 import type { Report } from './report.ts';

@@ -2,9 +2,9 @@ import type { Logger } from 'pino';
 import * as z from 'zod';
 import { disk } from '../../archive/disk.ts';
 import { archiveFile, createArchive } from '../../archive/folder.ts';
-import { replaceFile } from '../../verdict/files/line-file.ts';
-import { unreadFiles } from '../../verdict/files/stored-file.ts';
-import { readOrMoveAside, readVersioned } from '../../verdict/files/versioned-file.ts';
+import { replaceFile } from '../../verdict/store/line-file.ts';
+import { unreadFiles } from '../../verdict/store/stored-file.ts';
+import { readOrMoveAside, readVersioned } from '../../verdict/store/versioned-file.ts';
 
 const FILE = 'reports.v1.json';
 const MAX_WEEKS = 60;

@@ -1,5 +1,5 @@
 import { networkInterfaces } from 'node:os';
-import type { Preflight } from '../../verdict/preflight/preflight.ts';
+import type { Preflight } from '../../preflight/preflight.ts';
 
 /** The body of `/api/preflight`, and the output of `preflight --json`. `Preflight` describes the fields. */
 export interface PreflightResponse {

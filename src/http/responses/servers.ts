@@ -1,4 +1,4 @@
-import type { ServerSummary } from '../../verdict/servers.ts';
+import type { ServerSummary } from '../../verdict/incidents/servers.ts';
 
 /** An entry of `servers` in the body of `/api/verdict`. `ServerSummary` describes the fields. */
 export interface ServerResponse {

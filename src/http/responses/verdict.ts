@@ -1,6 +1,6 @@
 import type { DatedFinding } from '../../checks/finding.ts';
-import type { Incident } from '../../verdict/incidents.ts';
-import type { PartVerdict, Verdict } from '../../verdict/verdict.ts';
+import type { Incident } from '../../verdict/incidents/incidents.ts';
+import type { PartVerdict, Verdict } from '../../verdict/incidents/verdict.ts';
 
 type State = 'broken' | 'degraded' | 'unknown' | 'ok';
 type Part = 'members' | 'hardware' | 'storage' | 'network' | 'routing' | 'instances' | 'services' | 'watching';

@@ -1,9 +1,9 @@
 import { type DatedFinding, type FindingId, findingKey, mutedUntilOf } from '../../checks/finding.ts';
-import type { Acceptance } from '../../verdict/acceptances/acceptance.ts';
-import { acceptWith } from '../../verdict/acceptances/command.ts';
-import { type End, formatEnd, isEndOfDay, MAX_DAYS_UNTIL_END } from '../../verdict/acceptances/until.ts';
-import { isOutageIncident } from '../../verdict/incidents.ts';
-import { isWorseThanCause } from '../../verdict/relate-findings.ts';
+import { isWorseThanCause } from '../../verdict/findings/relate-findings.ts';
+import { isOutageIncident } from '../../verdict/incidents/incidents.ts';
+import type { Acceptance } from '../../verdict/silences/acceptances/acceptance.ts';
+import { acceptWith } from '../../verdict/silences/acceptances/command.ts';
+import { type End, formatEnd, isEndOfDay, MAX_DAYS_UNTIL_END } from '../../verdict/silences/acceptances/until.ts';
 import { type Page, usePage } from '../context.ts';
 import { relativeTo } from '../urls.ts';
 import { type Children, Time } from './basics.tsx';

@@ -1,7 +1,7 @@
 import { type DatedFinding, findingKey } from '../../checks/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { inWordsOf } from '../../report/words.ts';
-import { type Acceptance, isFaultOf } from '../../verdict/acceptances/acceptance.ts';
+import { type Acceptance, isFaultOf } from '../../verdict/silences/acceptances/acceptance.ts';
 import { type Page, usePage } from '../context.ts';
 import { urlOfThing } from '../urls.ts';
 import { AcceptedUntil, EndAcceptances } from './accept.tsx';

@@ -1,7 +1,7 @@
 import { faultsByName } from '../../checks/index.ts';
 import type { ActiveAlert } from '../../model/delivery.ts';
-import { repeatsFinding } from '../../verdict/caveats.ts';
-import type { Look } from '../../verdict/states/looks.ts';
+import type { Look } from '../../verdict/incidents/states/looks.ts';
+import { repeatsFinding } from '../../verdict/text/caveats.ts';
 import { usePage } from '../context.ts';
 import { alertsUrl, linksOf } from '../urls.ts';
 import { Card, Mark, Since } from './basics.tsx';

@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { formatDuration, formatTime, formatValue, type TimeStyle } from '../../usage/format.ts';
 import type { Unit } from '../../usage/measures.ts';
-import type { Look } from '../../verdict/states/looks.ts';
+import type { Look } from '../../verdict/incidents/states/looks.ts';
 import { useVisit } from '../context.ts';
 import { wordOf } from '../looks.ts';
 import { relativeTo } from '../urls.ts';

@@ -1,6 +1,6 @@
 import { formatValue } from '../../usage/format.ts';
 import { type Measure, units } from '../../usage/measures.ts';
-import { type Look, rankOfLook } from '../../verdict/states/looks.ts';
+import { type Look, rankOfLook } from '../../verdict/incidents/states/looks.ts';
 import { type Page, useVisit } from '../context.ts';
 import { tableValues } from '../past/range-values.ts';
 import { keepRange, urlOf } from '../urls.ts';

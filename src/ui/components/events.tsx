@@ -6,7 +6,7 @@ import type { Thing } from '../../model/things.ts';
 import { inWordsOf } from '../../report/words.ts';
 import { formatCount } from '../../usage/format.ts';
 import { unexplainedErrors } from '../../verdict/events/relations.ts';
-import { partsOfThing } from '../../verdict/states/parts.ts';
+import { partsOfThing } from '../../verdict/incidents/states/parts.ts';
 import type { Page } from '../context.ts';
 import { usePage } from '../context.ts';
 import { urlOfThing, withQuery } from '../urls.ts';

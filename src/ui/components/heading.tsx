@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { isInMemory, type RangeName } from '../../usage/ring.ts';
-import type { Look } from '../../verdict/states/looks.ts';
+import type { Look } from '../../verdict/incidents/states/looks.ts';
 import { rangeLabels, rangeNames, rangeOf, reachesChosenTime, useVisit } from '../context.ts';
 import { changeQuery, type Dashboard, dashboardUrl, linksOf, relativeTo } from '../urls.ts';
 import { type Children, joined, Link, Mark } from './basics.tsx';

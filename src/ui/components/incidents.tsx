@@ -1,12 +1,12 @@
 import { capitalized, enumerate, plural } from '../../checks/finding.ts';
 import { isChangeByUser } from '../../model/events/lxd.ts';
-import { isFaultOf } from '../../verdict/acceptances/acceptance.ts';
-import { adviceOf, needsAction } from '../../verdict/advice.ts';
-import { affectedBeyond } from '../../verdict/description.ts';
 import { eventsOfIncident } from '../../verdict/events/relations.ts';
-import { nameAccepted } from '../../verdict/headline.ts';
-import type { Incident } from '../../verdict/incidents.ts';
-import { lookOf } from '../../verdict/states/looks.ts';
+import type { Incident } from '../../verdict/incidents/incidents.ts';
+import { lookOf } from '../../verdict/incidents/states/looks.ts';
+import { isFaultOf } from '../../verdict/silences/acceptances/acceptance.ts';
+import { adviceOf, needsAction } from '../../verdict/text/advice.ts';
+import { affectedBeyond } from '../../verdict/text/description.ts';
+import { nameAccepted } from '../../verdict/text/headline.ts';
 import { type Page, serverNote, usePage } from '../context.ts';
 import { partName } from '../looks.ts';
 import { urlOfThing } from '../urls.ts';

@@ -1,8 +1,8 @@
 import { inWordsOf } from '../../report/words.ts';
 import { formatDuration } from '../../usage/format.ts';
-import { listUnjudgedAlerts } from '../../verdict/caveats.ts';
-import type { Look } from '../../verdict/states/looks.ts';
-import { isFine, lookOf } from '../../verdict/states/looks.ts';
+import type { Look } from '../../verdict/incidents/states/looks.ts';
+import { isFine, lookOf } from '../../verdict/incidents/states/looks.ts';
+import { listUnjudgedAlerts } from '../../verdict/text/caveats.ts';
 import { version } from '../../version.ts';
 import { type Content, type Page, useVisit } from '../context.ts';
 import { wordOf } from '../looks.ts';

@@ -1,7 +1,7 @@
 import { cutOf, type Path, type Step, type StepKind, type StepState } from '../../model/paths/path.ts';
 import { thingOf } from '../../model/things.ts';
 import { inWordsOf } from '../../report/words.ts';
-import type { Look } from '../../verdict/states/looks.ts';
+import type { Look } from '../../verdict/incidents/states/looks.ts';
 import { usePage } from '../context.ts';
 import { urlOf } from '../urls.ts';
 import { Card, Link, Mark, State } from './basics.tsx';

@@ -1,5 +1,5 @@
 import { inWordsOf } from '../../report/words.ts';
-import { EVERYTHING, LIMITS_OF_WORK, type WorkScope } from '../../verdict/planned-work/work.ts';
+import { EVERYTHING, LIMITS_OF_WORK, type WorkScope } from '../../verdict/silences/planned-work/work.ts';
 import { usePage } from '../context.ts';
 import { type Choice, MORNING, RevokeButton, UntilMenu } from './accept.tsx';
 import { Mark, Time } from './basics.tsx';

@@ -1,7 +1,7 @@
 import { capitalized, enumerate, plural } from '../../checks/finding.ts';
 import { membersByName } from '../../model/index-of-members.ts';
+import type { Preflight } from '../../preflight/preflight.ts';
 import { inWordsOf } from '../../report/words.ts';
-import type { Preflight } from '../../verdict/preflight/preflight.ts';
 import { type Page, usePage } from '../context.ts';
 import { rebootLooks } from '../tables/servers.tsx';
 import { urlOf } from '../urls.ts';

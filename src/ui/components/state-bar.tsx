@@ -2,7 +2,7 @@ import { overlapMs, type Period } from '../../archive/calendar.ts';
 import { plural } from '../../checks/finding.ts';
 import { formatDuration, formatTime } from '../../usage/format.ts';
 import type { Span } from '../../verdict/history/history.ts';
-import { lookOf, rankOfLook } from '../../verdict/states/looks.ts';
+import { lookOf, rankOfLook } from '../../verdict/incidents/states/looks.ts';
 import { wordOf } from '../looks.ts';
 
 /** In percent of the bar: a few pixels on a phone. */

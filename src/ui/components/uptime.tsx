@@ -14,7 +14,7 @@ import { describeNoData, formatDate, formatUptime } from '../../report/words.ts'
 import { formatDuration } from '../../usage/format.ts';
 import { type Affected, lossesOf } from '../../verdict/history/affected.ts';
 import type { LogEntry } from '../../verdict/history/log-entry.ts';
-import type { Look } from '../../verdict/states/looks.ts';
+import type { Look } from '../../verdict/incidents/states/looks.ts';
 import { type Page, usePage } from '../context.ts';
 import { entryColumns } from '../tables/entries.tsx';
 import { withQuery } from '../urls.ts';

@@ -6,7 +6,7 @@ import { nameWithBay } from '../../model/drives/drives.ts';
 import { drivesNotVerified } from '../../model/drives/health.ts';
 import { copiesWithout } from '../../model/services/pools.ts';
 import { formatCount, formatDuration, formatValue } from '../../usage/format.ts';
-import { worstLook } from '../../verdict/states/looks.ts';
+import { worstLook } from '../../verdict/incidents/states/looks.ts';
 import { Accept } from '../components/accept.tsx';
 import { Card, Link, Mark, markedLine, NoneFound, Since, State } from '../components/basics.tsx';
 import { RunbookLink } from '../components/findings.tsx';

@@ -7,7 +7,7 @@ import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { HISTORY_MS, type HistoryScope, type Span } from '../../verdict/history/history.ts';
 import { MAX_LISTED } from '../../verdict/history/incident-archive.ts';
 import type { LogEntry } from '../../verdict/history/log-entry.ts';
-import { lookOf } from '../../verdict/states/looks.ts';
+import { lookOf } from '../../verdict/incidents/states/looks.ts';
 import { timeAxis } from '../components/axes.tsx';
 import { Card, Empty, State, Time } from '../components/basics.tsx';
 import { Events } from '../components/events.tsx';

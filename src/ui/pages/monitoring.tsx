@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { capitalized } from '../../checks/finding.ts';
-import type { Look } from '../../verdict/states/looks.ts';
+import type { Look } from '../../verdict/incidents/states/looks.ts';
 import { Card, markedLine } from '../components/basics.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Heading } from '../components/heading.tsx';

@@ -7,9 +7,9 @@ import { listUnprobed, type ProbeCondition } from '../../model/probes/probes.ts'
 import { servedCertificateThing } from '../../model/served-certificates.ts';
 import { inWordsOf } from '../../report/words.ts';
 import { formatDuration } from '../../usage/format.ts';
-import { describeLostInstances } from '../../verdict/description.ts';
 import type { LogEntry } from '../../verdict/history/log-entry.ts';
-import { isFine, rankOfLook, worstLook } from '../../verdict/states/looks.ts';
+import { isFine, rankOfLook, worstLook } from '../../verdict/incidents/states/looks.ts';
+import { describeLostInstances } from '../../verdict/text/description.ts';
 import { Empty, Link, More } from '../components/basics.tsx';
 import { Chart, Charts } from '../components/chart.tsx';
 import { Faults } from '../components/findings.tsx';

@@ -5,7 +5,7 @@ import { thingOf } from '../../model/things.ts';
 import { sessionThing } from '../../model/things-of-facts.ts';
 import { inWordsOf } from '../../report/words.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
-import { isFine } from '../../verdict/states/looks.ts';
+import { isFine } from '../../verdict/incidents/states/looks.ts';
 import { Empty, Link, State } from '../components/basics.tsx';
 import type { Status } from '../components/columns.tsx';
 import { Filter, Heading } from '../components/heading.tsx';

@@ -8,7 +8,7 @@ import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { formatDuration, formatValue } from '../../usage/format.ts';
 import { WHOLE } from '../../usage/measures.ts';
 import { listSamples } from '../../usage/samples.ts';
-import { scopeOfServer } from '../../verdict/planned-work/work.ts';
+import { scopeOfServer } from '../../verdict/silences/planned-work/work.ts';
 import { DormantAcceptances } from '../components/acceptances.tsx';
 import { Alerts } from '../components/alerts.tsx';
 import { Link, NoneFound } from '../components/basics.tsx';

@@ -3,7 +3,7 @@ import { DAY_MS, MINUTE_MS } from '../../engine/units.ts';
 import { MAX_EVENT_AGE_MS } from '../../model/events/merge.ts';
 import { formatDuration, formatMinute } from '../../usage/format.ts';
 import { ranges } from '../../usage/ring.ts';
-import { lookOf } from '../../verdict/states/looks.ts';
+import { lookOf } from '../../verdict/incidents/states/looks.ts';
 import { type Children, Link, More, markedLine, Time } from '../components/basics.tsx';
 import { EventRows } from '../components/events.tsx';
 import { chosenTimeOf, type Page, rangeOf, usePage } from '../context.ts';

@@ -1,6 +1,6 @@
 import type { Thing } from '../../model/things.ts';
-import type { Look } from '../../verdict/states/looks.ts';
-import type { States } from '../../verdict/states/states.ts';
+import type { Look } from '../../verdict/incidents/states/looks.ts';
+import type { States } from '../../verdict/incidents/states/states.ts';
 
 /** Kinds of items in the rack diagram on the status page, in the order in which they are drawn. */
 export const itemKinds = [

@@ -1,5 +1,5 @@
 import { formatValue } from '../../usage/format.ts';
-import { isFine, looks, rankOfLook } from '../../verdict/states/looks.ts';
+import { isFine, looks, rankOfLook } from '../../verdict/incidents/states/looks.ts';
 import { Link, Mark, State } from '../components/basics.tsx';
 import { itemUrl } from '../tables/items.tsx';
 import { urlOf, withQuery } from '../urls.ts';

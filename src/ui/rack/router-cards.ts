@@ -2,7 +2,7 @@ import type { FactsView } from '../../engine/insight.ts';
 import { thingOf } from '../../model/things.ts';
 import { sessionThing } from '../../model/things-of-facts.ts';
 import { type FrrFacts, type FrrPeer, type FrrVirtualRouter, frrFacts } from '../../sources/frr/facts.ts';
-import type { States } from '../../verdict/states/states.ts';
+import type { States } from '../../verdict/incidents/states/states.ts';
 import type { Card, StatelessItem } from './item.ts';
 import { withState } from './item.ts';
 

@@ -8,8 +8,8 @@ import { dnsThing } from '../../model/things-of-facts.ts';
 import { type DnsFacts, dnsFacts } from '../../sources/dns/facts.ts';
 import type { ProbeResult } from '../../sources/probes/facts.ts';
 import { probesFacts } from '../../sources/probes/facts.ts';
-import { worstLook } from '../../verdict/states/looks.ts';
-import type { States } from '../../verdict/states/states.ts';
+import { worstLook } from '../../verdict/incidents/states/looks.ts';
+import type { States } from '../../verdict/incidents/states/states.ts';
 import type { Card, ItemKind, StatelessItem } from './item.ts';
 import { withState } from './item.ts';
 

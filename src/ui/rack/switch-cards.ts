@@ -4,7 +4,7 @@ import { type Cable, findCables } from '../../model/cables.ts';
 import { thingOf } from '../../model/things.ts';
 import { portThing, switchComponentThing } from '../../model/things-of-facts.ts';
 import { type SwitchFacts, type SwitchPortFacts, switchFacts } from '../../sources/switch/facts.ts';
-import type { States } from '../../verdict/states/states.ts';
+import type { States } from '../../verdict/incidents/states/states.ts';
 import type { Card, Item, ItemRow, StatelessItem } from './item.ts';
 import { withState } from './item.ts';
 

@@ -1,7 +1,7 @@
 import { thingOf } from '../../model/things.ts';
 import type { InstanceCopies } from '../../model/upkeep.ts';
 import { formatAgo } from '../../report/words.ts';
-import { lookOf } from '../../verdict/states/looks.ts';
+import { lookOf } from '../../verdict/incidents/states/looks.ts';
 import { State } from '../components/basics.tsx';
 import type { Column } from '../components/table.tsx';
 import type { Page } from '../context.ts';

@@ -4,7 +4,7 @@ import { MINUTE_MS } from '../../engine/units.ts';
 import { describeAffected, inWordsOf } from '../../report/words.ts';
 import { formatDuration } from '../../usage/format.ts';
 import type { LogEntry } from '../../verdict/history/log-entry.ts';
-import { lookOf } from '../../verdict/states/looks.ts';
+import { lookOf } from '../../verdict/incidents/states/looks.ts';
 import { Link, Time } from '../components/basics.tsx';
 import { stateColumn } from '../components/columns.tsx';
 import type { Column } from '../components/table.tsx';

@@ -1,7 +1,7 @@
 import type { Device, Reading } from '../../model/sensors/chips.ts';
 import { deviceThing, isAtLimit, sensorsByMember } from '../../model/sensors/sensors.ts';
 import { formatValue } from '../../usage/format.ts';
-import { isFine } from '../../verdict/states/looks.ts';
+import { isFine } from '../../verdict/incidents/states/looks.ts';
 import type { Status } from '../components/columns.tsx';
 import { Table } from '../components/table.tsx';
 import { type Page, usePage } from '../context.ts';

@@ -7,7 +7,7 @@ import {
   thingOfSpace,
   type WithGrowth,
 } from '../../report/spaces.ts';
-import { isFine, rankOfLook } from '../../verdict/states/looks.ts';
+import { isFine, rankOfLook } from '../../verdict/incidents/states/looks.ts';
 import { nameColumn, type Status, shareColumn, stateColumn } from '../components/columns.tsx';
 import { Table } from '../components/table.tsx';
 import { type Page, serverNote, usePage } from '../context.ts';

@@ -2,7 +2,7 @@ import { groupBy, listAt } from '../../engine/list-at.ts';
 import { instanceName } from '../../model/index-of-instances.ts';
 import { listUnprobed } from '../../model/probes/probes.ts';
 import { mappingsOf } from '../../model/probes/published.ts';
-import { rankOfLook } from '../../verdict/states/looks.ts';
+import { rankOfLook } from '../../verdict/incidents/states/looks.ts';
 import { joined, Link, State } from '../components/basics.tsx';
 import type { Status } from '../components/columns.tsx';
 import type { Column } from '../components/table.tsx';

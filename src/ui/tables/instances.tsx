@@ -5,7 +5,7 @@ import { usableMemory } from '../../model/machines.ts';
 import { contains, parsePrefix } from '../../model/routes/prefix.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
-import { isFine } from '../../verdict/states/looks.ts';
+import { isFine } from '../../verdict/incidents/states/looks.ts';
 import {
   graphColumn,
   nameColumn,

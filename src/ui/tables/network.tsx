@@ -6,7 +6,7 @@ import { thingOf } from '../../model/things.ts';
 import { linkThing } from '../../model/things-of-facts.ts';
 import type { InstanceFacts, LinkFacts, NetworkFacts } from '../../sources/lxd/facts.ts';
 import type { GatewayFacts } from '../../sources/ovn/facts.ts';
-import { isFine } from '../../verdict/states/looks.ts';
+import { isFine } from '../../verdict/incidents/states/looks.ts';
 import {
   graphColumn,
   nameColumn,

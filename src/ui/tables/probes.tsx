@@ -14,7 +14,7 @@ import { servedCertificateThing } from '../../model/served-certificates.ts';
 import { inWordsOf } from '../../report/words.ts';
 import { caveatOf } from '../../sources/probes/facts.ts';
 import { formatDuration } from '../../usage/format.ts';
-import { isFine, type Look } from '../../verdict/states/looks.ts';
+import { isFine, type Look } from '../../verdict/incidents/states/looks.ts';
 import { Name, State } from '../components/basics.tsx';
 import { graphColumn, type Status, stateColumn } from '../components/columns.tsx';
 import type { Column } from '../components/table.tsx';

@@ -7,7 +7,7 @@ import {
 } from '../../model/next-failure/next-failure.ts';
 import { describeMemberLoss, describeOsdLoss } from '../../model/next-failure/next-failure-text.ts';
 import type { Component } from '../../model/services/service.ts';
-import type { States } from '../../verdict/states/states.ts';
+import type { States } from '../../verdict/incidents/states/states.ts';
 import { Card, Mark, State } from '../components/basics.tsx';
 import { countColumn } from '../components/columns.tsx';
 import { type Column, Table } from '../components/table.tsx';

@@ -4,7 +4,7 @@ import { bmcFacts } from '../../sources/bmc/facts.ts';
 import type { SwitchFacts } from '../../sources/switch/facts.ts';
 import { formatCount } from '../../usage/format.ts';
 import { listSamples, type Texts } from '../../usage/samples.ts';
-import { isFine, rankOfLook } from '../../verdict/states/looks.ts';
+import { isFine, rankOfLook } from '../../verdict/incidents/states/looks.ts';
 import { Bar, State } from '../components/basics.tsx';
 import { type Status, stateColumn } from '../components/columns.tsx';
 import { type Column, Table } from '../components/table.tsx';

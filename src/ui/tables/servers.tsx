@@ -11,13 +11,13 @@ import { currentLinks } from '../../model/links.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
 import { thingOf } from '../../model/things.ts';
 import { listRebootNeeds } from '../../model/upkeep.ts';
+import type { Preflight } from '../../preflight/preflight.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
-import type { Preflight } from '../../verdict/preflight/preflight.ts';
-import { conditionsOfInstances } from '../../verdict/states/availability.ts';
-import type { Look } from '../../verdict/states/looks.ts';
-import { readServer } from '../../verdict/states/readings.ts';
+import { conditionsOfInstances } from '../../verdict/incidents/states/availability.ts';
+import type { Look } from '../../verdict/incidents/states/looks.ts';
+import { readServer } from '../../verdict/incidents/states/readings.ts';
 import { Link, State } from '../components/basics.tsx';
 import {
   countColumn,

@@ -6,8 +6,8 @@ import { cephPoolsOf } from '../../model/storage-pools.ts';
 import { thingOf } from '../../model/things.ts';
 import { type CephOsdFacts, type CephPoolFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import { lxdFacts, type StoragePoolFacts } from '../../sources/lxd/facts.ts';
-import type { Look } from '../../verdict/states/looks.ts';
-import { isFine } from '../../verdict/states/looks.ts';
+import type { Look } from '../../verdict/incidents/states/looks.ts';
+import { isFine } from '../../verdict/incidents/states/looks.ts';
 import { State, showValue } from '../components/basics.tsx';
 import {
   graphColumn,

@@ -4,7 +4,7 @@ import { countSeries, isUnexpected } from '../../engine/snapshot.ts';
 import type { TargetView } from '../../engine/target.ts';
 import { titleOnSingleServer } from '../../model/extent.ts';
 import { formatCount, formatDuration } from '../../usage/format.ts';
-import { rankOfLook } from '../../verdict/states/looks.ts';
+import { rankOfLook } from '../../verdict/incidents/states/looks.ts';
 import { showValue } from '../components/basics.tsx';
 import { type Status, stateColumn } from '../components/columns.tsx';
 import { type Column, Table } from '../components/table.tsx';

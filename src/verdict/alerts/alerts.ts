@@ -1,10 +1,10 @@
 import { sourcesOfAlert } from '../../checks/alert-inputs.ts';
 import { listAlertSeries } from '../../checks/alert-series.ts';
 import { type DatedFinding, findingKey } from '../../checks/finding.ts';
-import type { Continuity } from '../continuity.ts';
-import type { Outages } from '../outages/outages.ts';
+import { allFindingsOf, findingsOf } from '../incidents/verdict.ts';
+import type { Outages } from '../outages/lifecycle.ts';
 import type { Evaluation } from '../records.ts';
-import { allFindingsOf, findingsOf } from '../verdict.ts';
+import type { Continuity } from '../state.ts';
 import { AcceptedAlerts } from './accepted-alerts.ts';
 import { AlertPeriods } from './alert-periods.ts';
 import { type Diagnosis, listDiagnoses } from './diagnoses.ts';

@@ -2,9 +2,9 @@ import type { AlertSeries } from '../../checks/alert-series.ts';
 import { listAlertSeries } from '../../checks/alert-series.ts';
 import { type DatedFinding, titleOf } from '../../checks/finding.ts';
 import { plainText } from '../../engine/plain-text.ts';
-import { hintOf } from '../description.ts';
-import type { Incident } from '../incidents.ts';
+import type { Incident } from '../incidents/incidents.ts';
 import type { Evaluation } from '../records.ts';
+import { hintOf } from '../text/description.ts';
 
 /** What the notification of one series of an alert starts with. Each text has only names and words of rackwatch. */
 export interface Diagnosis extends Pick<AlertSeries, 'alert' | 'labels'> {

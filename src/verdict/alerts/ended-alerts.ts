@@ -2,10 +2,10 @@ import { identityOf } from '../../checks/alert-series.ts';
 import type { DatedFinding } from '../../checks/finding.ts';
 import { faultsByName } from '../../checks/index.ts';
 import { timing } from '../../model/timing.ts';
-import { type Ending, Endings } from '../endings.ts';
+import { type Ending, Endings } from '../end-reasons.ts';
 import type { Evaluation } from '../records.ts';
 import { type Diagnosis, listDiagnoses } from './diagnoses.ts';
-import { type FindingSeries, keyOfSeries, selectSeries } from './select.ts';
+import { type FindingSeries, keyOfSeries, selectSeries } from './series.ts';
 
 interface Ended extends FindingSeries {
   readonly endedAtMs: number;

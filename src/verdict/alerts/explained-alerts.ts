@@ -2,7 +2,7 @@ import { type AlertSeries, followsFindings, preferOwn } from '../../checks/alert
 import type { FaultDefinition, RuleFileName } from '../../checks/definition.ts';
 import { faultsByName } from '../../checks/index.ts';
 import { timing } from '../../model/timing.ts';
-import type { Explain } from './explanations.ts';
+import type { Explain } from './inhibition.ts';
 
 export interface ExplainedSeries extends Pick<AlertSeries, 'alert' | 'labels'> {
   readonly file: RuleFileName;

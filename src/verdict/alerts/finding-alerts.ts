@@ -5,8 +5,8 @@ import { durationMsOf, MINUTE_MS } from '../../engine/units.ts';
 import { timing } from '../../model/timing.ts';
 import type { Cover } from '../outages/outage.ts';
 import { prepareRebootTest } from '../reboots.ts';
-import { type Explain, type Explanation, prepareExplanations } from './explanations.ts';
-import { type FindingSeries, isFault, selectSeries } from './select.ts';
+import { type Explain, type Explanation, prepareExplanations } from './inhibition.ts';
+import { type FindingSeries, isFault, selectSeries } from './series.ts';
 
 export interface FindingAlert extends FindingSeries {
   readonly explanation: Explanation | undefined;

@@ -11,7 +11,7 @@ import { currentList, knownList } from '../../model/known-list.ts';
 import { type InstanceStop, lxdFacts } from '../../sources/lxd/facts.ts';
 import type { GatewayFacts } from '../../sources/ovn/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
-import { FileFailures } from '../files/stored-file.ts';
+import { FileFailures } from '../store/stored-file.ts';
 import type { StoredEvents } from './file.ts';
 import { readEvents, readStops, writeEvents, writeStops } from './file.ts';
 import { markExplained } from './relations.ts';

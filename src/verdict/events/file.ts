@@ -10,8 +10,8 @@ import type { Stop } from '../../model/events/stops.ts';
 import type { ThingKind } from '../../model/things.ts';
 import { thingOf } from '../../model/things.ts';
 import { stopReasons } from '../../sources/lxd/facts.ts';
-import { replaceFile } from '../files/line-file.ts';
-import { readOrMoveAside, readVersioned } from '../files/versioned-file.ts';
+import { replaceFile } from '../store/line-file.ts';
+import { readOrMoveAside, readVersioned } from '../store/versioned-file.ts';
 
 export interface StoredEvents {
   /** The newest first. */

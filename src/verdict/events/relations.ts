@@ -3,7 +3,7 @@ import type { FactsView } from '../../engine/insight.ts';
 import { DAY_MS } from '../../engine/units.ts';
 import type { SystemEvent } from '../../model/events/event.ts';
 import { isChangeByUser } from '../../model/events/lxd.ts';
-import type { Incident } from '../incidents.ts';
+import type { Incident } from '../incidents/incidents.ts';
 import { thingsOfIncident } from './things-of-incident.ts';
 
 /** A system can report an error this long before its effect becomes a finding. */

@@ -3,7 +3,7 @@ import { instancesByName } from '../../model/index-of-instances.ts';
 import { networkOfNic, networksByName, networkTitle } from '../../model/index-of-networks.ts';
 import { type Thing, thingId } from '../../model/things.ts';
 import type { InstanceFacts, NetworkFacts } from '../../sources/lxd/facts.ts';
-import type { Incident } from '../incidents.ts';
+import type { Incident } from '../incidents/incidents.ts';
 
 /** The ids of the faulty and the affected things of an incident, and of the objects that configure them. */
 export function thingsOfIncident(facts: FactsView, { findings, losses }: Incident): ReadonlySet<string> {

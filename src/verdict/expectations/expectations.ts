@@ -11,7 +11,7 @@ import { isDeleted } from '../../model/inventories/deleted-things.ts';
 import { listMissingDrives } from '../../model/inventories/drive-things.ts';
 import { listers as allListers } from '../../model/inventories/index.ts';
 import type { KnownThing, Lister, Remembered } from '../../model/inventories/things.ts';
-import type { FileFailures } from '../files/stored-file.ts';
+import type { FileFailures } from '../store/stored-file.ts';
 import { Learner, type Observation } from './learner.ts';
 import { matches, type Pattern, type ThingMemory } from './memory.ts';
 import { MissingTimer } from './missing-timer.ts';

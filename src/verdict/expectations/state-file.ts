@@ -5,9 +5,9 @@ import { disk } from '../../archive/disk.ts';
 import { cleanTexts } from '../../engine/clean-text.ts';
 import { describeError } from '../../engine/errors.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
-import { appendLines, parseLines, splitLines } from '../files/line-file.ts';
-import { assertWasRead, readStored } from '../files/stored-file.ts';
-import { readVersioned, unreadableName } from '../files/versioned-file.ts';
+import { appendLines, parseLines, splitLines } from '../store/line-file.ts';
+import { assertWasRead, readStored } from '../store/stored-file.ts';
+import { readVersioned, unreadableName } from '../store/versioned-file.ts';
 import type { Pattern } from './memory.ts';
 import type { MissingPeriod } from './missing-timer.ts';
 

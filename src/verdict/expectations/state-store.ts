@@ -1,7 +1,7 @@
 import type { Logger } from 'pino';
 import type { MonotonicMs } from '../../engine/clock.ts';
-import { FileFailures } from '../files/stored-file.ts';
-import { readOrMoveAside } from '../files/versioned-file.ts';
+import { FileFailures } from '../store/stored-file.ts';
+import { readOrMoveAside } from '../store/versioned-file.ts';
 import type { ThingMemory } from './memory.ts';
 import type { MissingPeriod, MissingTimer } from './missing-timer.ts';
 import {

@@ -4,7 +4,7 @@ import { Journal } from '../../archive/journal.ts';
 import { UptimeRecorder } from '../../archive/uptime-recorder.ts';
 import { ValueRecorder } from '../../archive/value-recorder.ts';
 import type { Usage } from '../../usage/usage.ts';
-import { FileFailures } from '../files/stored-file.ts';
+import { FileFailures } from '../store/stored-file.ts';
 import { IncidentArchive } from './incident-archive.ts';
 
 /** Further damaged files are skipped without a message. */

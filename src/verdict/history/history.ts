@@ -1,9 +1,9 @@
 import type { DatedFinding, VerdictState } from '../../checks/finding.ts';
 import type { ClusterPart } from '../../engine/cluster-part.ts';
 import { listAt } from '../../engine/list-at.ts';
-import { isLostInstance } from '../states/availability.ts';
-import { lookOf } from '../states/looks.ts';
-import { findingsOf, type Verdict } from '../verdict.ts';
+import { isLostInstance } from '../incidents/states/availability.ts';
+import { lookOf } from '../incidents/states/looks.ts';
+import { findingsOf, type Verdict } from '../incidents/verdict.ts';
 import { IncidentLog } from './incident-log.ts';
 import type { Interval } from './intervals.ts';
 import type { LogEntry } from './log-entry.ts';

@@ -4,7 +4,7 @@ import { faultsByName } from '../../checks/index.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { DAY_MS } from '../../engine/units.ts';
 import { timing } from '../../model/timing.ts';
-import { type Incident, mergeIncidents } from '../incidents.ts';
+import { type Incident, mergeIncidents } from '../incidents/incidents.ts';
 import { addAffected, joinAffected } from './affected.ts';
 import type { Interval, Observed } from './intervals.ts';
 import { extendOutages, type LogEntry, shiftEntry } from './log-entry.ts';

@@ -2,7 +2,7 @@ import type { Period } from '../../archive/calendar.ts';
 import { keyOfSubject, type UptimeByDay } from '../../archive/uptime.ts';
 import type { Observation } from '../../archive/uptime-recorder.ts';
 import { isGap } from '../../usage/series.ts';
-import type { Availability } from '../states/availability.ts';
+import type { Availability } from '../incidents/states/availability.ts';
 
 export type Observed = Observation & Pick<Availability, 'faults'>;
 

@@ -1,7 +1,7 @@
 import type { DatedFinding } from '../../checks/finding.ts';
 import { timing } from '../../model/timing.ts';
-import type { Ending } from '../endings.ts';
-import type { OutageTexts } from './texts.ts';
+import type { Ending } from '../end-reasons.ts';
+import type { OutageTexts } from '../text/outage-texts.ts';
 
 /** What the owner is told once: a confirmed incident in which clients have lost something. See README.md. */
 export interface Outage {

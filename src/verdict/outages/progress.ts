@@ -1,14 +1,14 @@
 import type { DatedFinding } from '../../checks/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { timing } from '../../model/timing.ts';
-import { type Incident, mergeIncidents } from '../incidents.ts';
-import { isLostInstance } from '../states/availability.ts';
-import { findingsOf, type Verdict } from '../verdict.ts';
-import { type Claim, knows } from './claims.ts';
+import { type Incident, mergeIncidents } from '../incidents/incidents.ts';
+import { isLostInstance } from '../incidents/states/availability.ts';
+import { findingsOf, type Verdict } from '../incidents/verdict.ts';
+import { textsOf } from '../text/outage-texts.ts';
+import { type Claim, knows } from './match.ts';
 import { hasLiveSign, type Outage } from './outage.ts';
 import { hasReturned } from './returns.ts';
-import { isGrave, isServerSign, keysOf } from './signs.ts';
-import { textsOf } from './texts.ts';
+import { isGrave, isServerSign, keysOf } from './triggers.ts';
 
 /* How an open outage follows its incidents. */
 

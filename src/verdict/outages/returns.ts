@@ -5,10 +5,10 @@ import { lxdTargetsOf, refuses, rememberedMembers } from '../../checks/watching/
 import { instancesByName } from '../../model/index-of-instances.ts';
 import { thingId } from '../../model/things.ts';
 import { timing } from '../../model/timing.ts';
+import { findingsOf, type Verdict } from '../incidents/verdict.ts';
 import type { Evaluation } from '../records.ts';
-import { findingsOf, type Verdict } from '../verdict.ts';
 import type { Outage } from './outage.ts';
-import { isServerSign } from './signs.ts';
+import { isServerSign } from './triggers.ts';
 
 /* A server's outage ends soon after the server returns, so that whatever is still broken gets its own notification. */
 

@@ -1,6 +1,6 @@
 import type { DatedFinding } from '../../../src/checks/finding.ts';
 import { faultsByName } from '../../../src/checks/index.ts';
-import type { Incident } from '../../../src/verdict/incidents.ts';
+import type { Incident } from '../../../src/verdict/incidents/incidents.ts';
 import type { Message } from './alertmanager.ts';
 import { describeMessage, sentTo } from './play.ts';
 import type { Scrape } from './recording.ts';

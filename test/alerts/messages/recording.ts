@@ -1,6 +1,6 @@
 import type { LimitSettings } from '../../../src/checks/limits.ts';
 import type { RackState } from '../../../src/demo/state.ts';
-import type { Incident } from '../../../src/verdict/incidents.ts';
+import type { Incident } from '../../../src/verdict/incidents/incidents.ts';
 import type { Setup } from '../../support/scenarios/setups.ts';
 import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
 import { type WatchedDemo, watchDemo } from '../../support/scenarios/watched-demo.ts';

@@ -1,6 +1,6 @@
 import type { DatedFinding } from '../../../src/checks/finding.ts';
 import type { Scenario } from '../../../src/demo/scenario.ts';
-import { findingsOf } from '../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import type { WatchedDemo } from '../../support/scenarios/watched-demo.ts';
 import type { LabelSet } from '../shipped.ts';
 import { evaluate } from './promtool.ts';

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
-import type { Verdict } from '../../../src/verdict/verdict.ts';
+import type { Verdict } from '../../../src/verdict/incidents/verdict.ts';
 import type { ObservedCluster } from '../../insights/targets.ts';
 import { targetsOf } from '../judging.ts';
 import { type Cluster, createCluster, faults, observe } from './cluster.ts';

@@ -5,7 +5,7 @@ import { createLimits, defaultLimits } from '../../../src/checks/limits.ts';
 import { origins } from '../../../src/model/routes/announcements.ts';
 import { routeFaults } from '../../../src/model/routes.ts';
 import { listServices } from '../../../src/model/services.ts';
-import type { Verdict } from '../../../src/verdict/verdict.ts';
+import type { Verdict } from '../../../src/verdict/incidents/verdict.ts';
 import { alerts } from '../../alerts/shipped.ts';
 import { type ObservedCluster, viewOf } from '../../insights/targets.ts';
 import { targetsOf, verdictOf } from '../judging.ts';

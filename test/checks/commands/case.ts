@@ -4,7 +4,7 @@ import { withCommand } from '../../../src/checks/commands.ts';
 import type { Finding } from '../../../src/checks/finding.ts';
 import { faultsByName } from '../../../src/checks/index.ts';
 import type { FaultName } from '../../../src/engine/fault-names.ts';
-import { findingsOf } from '../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import { until } from '../../support/labs/lab.ts';
 import { openApp } from '../../verdict/preflight/watching.ts';
 import { inputOf } from '../judging.ts';

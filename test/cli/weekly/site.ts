@@ -4,8 +4,8 @@ import { loadConfig } from '../../../src/config/load.ts';
 import { insights } from '../../../src/insights/index.ts';
 import type { Digest } from '../../../src/report/digest.ts';
 import { sources } from '../../../src/sources/index.ts';
-import type { Assessment } from '../../../src/verdict/assessment.ts';
-import { FileFailures } from '../../../src/verdict/files/stored-file.ts';
+import type { Assessment } from '../../../src/verdict/evaluator.ts';
+import { FileFailures } from '../../../src/verdict/store/stored-file.ts';
 import { createFolder, unusedAddress } from '../configure/folder.ts';
 
 export const digest: Digest = {

@@ -9,7 +9,7 @@ import { SourceError } from '../../../src/engine/errors.ts';
 import { type AnySource, defineSource } from '../../../src/engine/source.ts';
 import { renderLive } from '../../../src/ui/render.tsx';
 import { views } from '../../../src/ui/routes.ts';
-import { findingsOf } from '../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import { fakeProfile } from '../../support/fakes/profile.ts';
 import { textOf } from '../../ui/render.ts';
 

@@ -4,8 +4,8 @@ import bcrypt from 'bcryptjs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { buildServer } from '../../../src/http/server.ts';
 import { loadWebConfig } from '../../../src/http/web-config.ts';
-import { appendAcceptances, readAcceptances } from '../../../src/verdict/acceptances/files.ts';
-import { readPlannedWork } from '../../../src/verdict/planned-work/file.ts';
+import { appendAcceptances, readAcceptances } from '../../../src/verdict/silences/acceptances/files.ts';
+import { readPlannedWork } from '../../../src/verdict/silences/planned-work/file.ts';
 import { appOf } from '../../http/fake-source.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 

@@ -6,9 +6,9 @@ import { configSchema } from '../../../src/config/schema.ts';
 import { type DemoRack, startDemoRack } from '../../../src/demo/index.ts';
 import { buildServer } from '../../../src/http/server.ts';
 import { insights } from '../../../src/insights/index.ts';
+import type { Preflight } from '../../../src/preflight/preflight.ts';
 import { sources } from '../../../src/sources/index.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
-import type { Preflight } from '../../../src/verdict/preflight/preflight.ts';
 import { configFile } from '../../cli/program.ts';
 import { runCommand } from '../../cli/run-command.ts';
 

@@ -6,7 +6,7 @@ import { faultsByName } from '../../../src/checks/index.ts';
 import { thingOf } from '../../../src/model/things.ts';
 import { renderRules } from '../../../src/rules/render.ts';
 import { renderLive } from '../../../src/ui/render.tsx';
-import { findingsOf } from '../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import { inputOf } from '../../checks/judging.ts';
 import type { WatchedDemo } from '../../support/scenarios/watched-demo.ts';
 import { watchFault } from '../../support/scenarios/with-fault.ts';

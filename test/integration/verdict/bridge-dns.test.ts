@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { isSeenWorking } from '../../../src/verdict/states/seen-working.ts';
+import { isSeenWorking } from '../../../src/verdict/incidents/states/seen-working.ts';
 import { observe } from '../../verdict/events/observing.ts';
 import { guest, network } from '../../verdict/guests.ts';
 import { cluster, forward } from '../../verdict/probes/cluster.ts';

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { type DemoPeer, RoutingModel } from '../../../src/demo/frr/model.ts';
 import { HOUR_MS, MINUTE_MS } from '../../../src/engine/units.ts';
-import { findingsOf } from '../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
 import { type DemoOptions, watchDemo } from '../../support/scenarios/watched-demo.ts';
 

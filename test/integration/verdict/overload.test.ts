@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { instances } from '../../../src/demo/rack.ts';
 import { isShortOfCpu } from '../../../src/engine/cpu-shortage.ts';
-import { findingsOf } from '../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import { freePort } from '../../support/free-port.ts';
 import { finish, passTimeTo } from '../../support/scenarios/simulated-time.ts';
 import { watchDemo } from '../../support/scenarios/watched-demo.ts';

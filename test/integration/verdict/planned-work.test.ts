@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { preparePreflight } from '../../../src/verdict/preflight/preflight.ts';
+import { preparePreflight } from '../../../src/preflight/preflight.ts';
+import { allFindingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import type { LatestResult } from '../../../src/verdict/records.ts';
-import { allFindingsOf } from '../../../src/verdict/verdict.ts';
 import { watchFault } from '../../support/scenarios/with-fault.ts';
 
 const alertsIn = (metrics: string) =>

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { findingsOf } from '../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import { eventually } from '../../support/eventually.ts';
 import { listStateFolder, watchRack } from '../../verdict/watched-rack.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Verdict } from '../../../src/verdict/verdict.ts';
+import type { Verdict } from '../../../src/verdict/incidents/verdict.ts';
 import { createCluster, faults, observe } from '../../checks/clusters/cluster.ts';
 import { pick } from '../../checks/clusters/dice.ts';
 import { NOW_SECONDS } from '../../checks/clusters/members.ts';

@@ -3,8 +3,8 @@ import type { App } from '../../../src/app.ts';
 import { instances } from '../../../src/demo/rack.ts';
 import { serviceLosses } from '../../../src/model/services/losses.ts';
 import { toleratedFailures } from '../../../src/model/services/rows.ts';
+import { preparePreflight } from '../../../src/preflight/preflight.ts';
 import { renderPage } from '../../../src/ui/render.tsx';
-import { preparePreflight } from '../../../src/verdict/preflight/preflight.ts';
 import type { LatestResult } from '../../../src/verdict/records.ts';
 import { findRoute } from '../../ui/render.ts';
 

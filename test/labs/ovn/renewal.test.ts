@@ -7,7 +7,7 @@ import { parseConfig } from '../../../src/config/problems.ts';
 import { configSchema } from '../../../src/config/schema.ts';
 import { sources } from '../../../src/sources/index.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
-import { findingsOf } from '../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import { freePort } from '../../support/free-port.ts';
 import { describeLab, run, until } from '../../support/labs/lab.ts';
 import { start } from '../../support/labs/process.ts';

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { findScenario } from '../../../src/demo/scenarios/index.ts';
-import { findingsOf } from '../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
 import { watchDemo } from '../../support/scenarios/watched-demo.ts';
 import { renderRecords, textOf } from '../../ui/render.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { eventStates } from '../../../src/protocols/ipmi/event-states.ts';
-import { findingsOf } from '../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import type { ObservedCluster } from '../../insights/targets.ts';
 import {
   asCluster,

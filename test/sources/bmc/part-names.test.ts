@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { BmcFacts } from '../../../src/sources/bmc/facts.ts';
-import { findingsOf } from '../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import { startRedfish } from '../../support/fakes/bmc/redfish.ts';
 import {
   asCluster,

@@ -1,8 +1,8 @@
 import { appendFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { BmcFacts } from '../../../src/sources/bmc/facts.ts';
-import { Endings } from '../../../src/verdict/endings.ts';
-import { findingsOf } from '../../../src/verdict/verdict.ts';
+import { Endings } from '../../../src/verdict/end-reasons.ts';
+import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import { asCluster, asserting, type Readings } from '../../support/fakes/bmc/sensor-board.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 import { start, viewsOf } from '../../verdict/assessing.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { Endings } from '../../../src/verdict/endings.ts';
-import { findingsOf, type Verdict } from '../../../src/verdict/verdict.ts';
+import { Endings } from '../../../src/verdict/end-reasons.ts';
+import { findingsOf, type Verdict } from '../../../src/verdict/incidents/verdict.ts';
 import {
   asCluster,
   asserting,

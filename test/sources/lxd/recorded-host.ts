@@ -5,7 +5,7 @@ import { configSchema } from '../../../src/config/schema.ts';
 import { insights } from '../../../src/insights/index.ts';
 import { sources } from '../../../src/sources/index.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
-import { findingsOf } from '../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import { readFixture } from '../../demo/recordings/recorded-fault.ts';
 import { type Answers, serveLxd } from './fake-cluster.ts';
 

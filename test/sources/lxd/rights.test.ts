@@ -4,7 +4,7 @@ import { factsView } from '../../../src/engine/insight.ts';
 import { LxdCluster } from '../../../src/protocols/lxd/cluster.ts';
 import { createIdentity } from '../../../src/self-signed.ts';
 import { incus } from '../../../src/sources/lxd/index.ts';
-import { listAllNotVerified } from '../../../src/verdict/not-verified.ts';
+import { listAllNotVerified } from '../../../src/verdict/text/not-verified.ts';
 import { findingsOf, inputOf } from '../../checks/judging.ts';
 import { generousTimeout } from '../../support/eventually.ts';
 import { commandsInManual } from '../../support/labs/read-only.ts';

@@ -4,7 +4,7 @@ import { listDrives } from '../../../src/model/drives/drives.ts';
 import { decodeDisks } from '../../../src/protocols/lxd/drives.ts';
 import { decodeHost } from '../../../src/protocols/node-exporter/decode.ts';
 import { readSmartDrives } from '../../../src/protocols/node-exporter/smart/host-drives.ts';
-import { findingsOf } from '../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import type { ObservedCluster } from '../../insights/targets.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 import { start, viewsOf } from '../../verdict/assessing.ts';

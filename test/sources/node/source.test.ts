@@ -10,7 +10,7 @@ import { decodeHost } from '../../../src/protocols/node-exporter/decode.ts';
 import { lxd } from '../../../src/sources/lxd/index.ts';
 import { node } from '../../../src/sources/node/index.ts';
 import { Usage } from '../../../src/usage/usage.ts';
-import { findingsOf } from '../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import { start } from '../../verdict/assessing.ts';
 import { collectOnce } from '../lxd/collect.ts';
 import { cluster, serveLxd } from '../lxd/fake-cluster.ts';

@@ -1,6 +1,6 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { Server } from 'node:tls';
-import { Assessment } from '../../../src/verdict/assessment.ts';
+import { Assessment } from '../../../src/verdict/evaluator.ts';
 
 const REQUESTS = 'http.server.request.start';
 const CONNECTIONS = 'net.server.socket';

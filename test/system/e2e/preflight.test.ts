@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { afterAll, expect, test, vi } from 'vitest';
 import type { App } from '../../../src/app.ts';
 import type { RackState } from '../../../src/demo/state.ts';
-import { findingsOf } from '../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import { finish, retry, startSimulatedTime, stopSimulatedTime } from '../../support/scenarios/simulated-time.ts';
 import { askAfterRead, openApp } from '../../verdict/preflight/watching.ts';
 

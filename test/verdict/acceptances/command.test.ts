@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { acceptCommand } from '../../../src/verdict/acceptances/command.ts';
+import { acceptCommand } from '../../../src/verdict/silences/acceptances/command.ts';
 
 test.each([
   'instance.default.www1',

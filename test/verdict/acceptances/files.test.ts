@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import pino from 'pino';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
-import { appendAcceptances, readAcceptances } from '../../../src/verdict/acceptances/files.ts';
-import { AcceptanceStore } from '../../../src/verdict/acceptances/store.ts';
-import { compactLines } from '../../../src/verdict/files/line-file.ts';
+import { appendAcceptances, readAcceptances } from '../../../src/verdict/silences/acceptances/files.ts';
+import { AcceptanceStore } from '../../../src/verdict/silences/acceptances/store.ts';
+import { compactLines } from '../../../src/verdict/store/line-file.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 import { start, viewsOf } from '../assessing.ts';
 

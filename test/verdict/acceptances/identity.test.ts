@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Acceptance } from '../../../src/verdict/acceptances/acceptance.ts';
-import { appendAcceptances } from '../../../src/verdict/acceptances/files.ts';
-import { findingsOf } from '../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
+import type { Acceptance } from '../../../src/verdict/silences/acceptances/acceptance.ts';
+import { appendAcceptances } from '../../../src/verdict/silences/acceptances/files.ts';
 import type { ObservedCluster } from '../../insights/targets.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 import { start, viewsOf } from '../assessing.ts';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { formatEnd, parseEnd } from '../../../src/verdict/acceptances/until.ts';
+import { formatEnd, parseEnd } from '../../../src/verdict/silences/acceptances/until.ts';
 
 beforeEach(() => void vi.stubEnv('TZ', 'Europe/Berlin'));
 afterEach(() => void vi.unstubAllEnvs());

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { CheckInput } from '../../../src/checks/check.ts';
 import { listServices } from '../../../src/model/services.ts';
-import type { Acceptance } from '../../../src/verdict/acceptances/acceptance.ts';
-import { appendAcceptances, readAcceptances } from '../../../src/verdict/acceptances/files.ts';
-import { computeVerdict, findingsOf } from '../../../src/verdict/verdict.ts';
+import { computeVerdict, findingsOf } from '../../../src/verdict/incidents/verdict.ts';
+import type { Acceptance } from '../../../src/verdict/silences/acceptances/acceptance.ts';
+import { appendAcceptances, readAcceptances } from '../../../src/verdict/silences/acceptances/files.ts';
 import { inputOf } from '../../checks/judging.ts';
 import type { ObservedCluster } from '../../insights/targets.ts';
 import { temporaryFile } from '../../support/temporary.ts';

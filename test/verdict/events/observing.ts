@@ -1,5 +1,5 @@
 import { toEventsResponse } from '../../../src/http/responses/events.ts';
-import { findingsOf } from '../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import type { ObservedCluster } from '../../insights/targets.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 import { renderAt } from '../../ui/render.ts';

@@ -1,7 +1,7 @@
 import { type DatedFinding, labelSetsOf } from '../../../src/checks/finding.ts';
 import { metricNamesIn } from '../../../src/checks/metric-names.ts';
 import { groupBy } from '../../../src/engine/list-at.ts';
-import type { Preflight } from '../../../src/verdict/preflight/preflight.ts';
+import type { Preflight } from '../../../src/preflight/preflight.ts';
 import { rules } from '../../alerts/shipped.ts';
 
 /** What a user sees after one read. */

@@ -1,6 +1,6 @@
 import { members } from '../../../src/demo/rack.ts';
 import type { Scenario } from '../../../src/demo/scenario.ts';
-import { preparePreflight } from '../../../src/verdict/preflight/preflight.ts';
+import { preparePreflight } from '../../../src/preflight/preflight.ts';
 import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
 import { type WatchedDemo, watchDemo } from '../../support/scenarios/watched-demo.ts';
 import { identityOf, type Observation, type Phase, prepareLaws } from './laws.ts';

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
-import { type Holder, StateLock } from '../../../src/verdict/files/state-lock.ts';
+import { type Holder, StateLock } from '../../../src/verdict/store/state-lock.ts';
 import { clusterWith, Serving } from '../../archive/serving.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 import { start } from '../assessing.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { selectSeries } from '../../../src/verdict/alerts/select.ts';
-import { preparePreflight } from '../../../src/verdict/preflight/preflight.ts';
-import { allFindingsOf } from '../../../src/verdict/verdict.ts';
+import { preparePreflight } from '../../../src/preflight/preflight.ts';
+import { selectSeries } from '../../../src/verdict/alerts/series.ts';
+import { allFindingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import { rowsOf } from '../../ui/render.ts';
 import { failure } from '../events/observing.ts';
 import { guest } from '../guests.ts';

@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
 import type { Limits } from '../../../src/checks/template.ts';
 import type { TargetView } from '../../../src/engine/target.ts';
-import { appendAcceptances } from '../../../src/verdict/acceptances/files.ts';
-import { appendPlannedWork } from '../../../src/verdict/planned-work/file.ts';
-import { findingsOf, type Verdict } from '../../../src/verdict/verdict.ts';
+import { findingsOf, type Verdict } from '../../../src/verdict/incidents/verdict.ts';
+import { appendAcceptances } from '../../../src/verdict/silences/acceptances/files.ts';
+import { appendPlannedWork } from '../../../src/verdict/silences/planned-work/file.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 import { start, viewsOf } from '../assessing.ts';
 import { guest, network } from '../guests.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { appendAcceptances } from '../../../src/verdict/expectations/state-file.ts';
-import { findingsOf } from '../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 import { start, watch } from '../assessing.ts';
 import { guest, network } from '../guests.ts';

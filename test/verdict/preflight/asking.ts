@@ -1,5 +1,5 @@
-import { type Preflight, preparePreflight } from '../../../src/verdict/preflight/preflight.ts';
-import { allFindingsOf, computeVerdict } from '../../../src/verdict/verdict.ts';
+import { type Preflight, preparePreflight } from '../../../src/preflight/preflight.ts';
+import { allFindingsOf, computeVerdict } from '../../../src/verdict/incidents/verdict.ts';
 import type { GivenInput } from '../../checks/judging.ts';
 import { inputOf } from '../../checks/judging.ts';
 import type { ObservedCluster, ObservedTarget } from '../../insights/targets.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Preflight, preparePreflight } from '../../../src/verdict/preflight/preflight.ts';
+import { type Preflight, preparePreflight } from '../../../src/preflight/preflight.ts';
 import { type Cluster, createCluster, observe } from '../../checks/clusters/cluster.ts';
 import { type Member, NOW_SECONDS } from '../../checks/clusters/members.ts';
 import { anyKind } from '../../checks/clusters/properties.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { preparePreflight } from '../../../src/verdict/preflight/preflight.ts';
+import { preparePreflight } from '../../../src/preflight/preflight.ts';
 import type { GivenInput } from '../../checks/judging.ts';
 import { inputOf } from '../../checks/judging.ts';
 import type { ObservedCluster } from '../../insights/targets.ts';

@@ -2,9 +2,9 @@ import { App } from '../../../src/app.ts';
 import { parseConfig } from '../../../src/config/problems.ts';
 import { configSchema } from '../../../src/config/schema.ts';
 import { insights } from '../../../src/insights/index.ts';
+import type { Preflight } from '../../../src/preflight/preflight.ts';
 import { sources } from '../../../src/sources/index.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
-import type { Preflight } from '../../../src/verdict/preflight/preflight.ts';
 
 interface Settings {
   readonly sources: Readonly<Record<string, object>>;

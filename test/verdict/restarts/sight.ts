@@ -1,7 +1,7 @@
 import type { App } from '../../../src/app.ts';
 import { members } from '../../../src/demo/rack.ts';
-import { preparePreflight } from '../../../src/verdict/preflight/preflight.ts';
-import { allFindingsOf, findingsOf } from '../../../src/verdict/verdict.ts';
+import { preparePreflight } from '../../../src/preflight/preflight.ts';
+import { allFindingsOf, findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 
 interface Item {
   readonly value: string;

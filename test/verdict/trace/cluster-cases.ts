@@ -1,4 +1,4 @@
-import { appendAcceptances } from '../../../src/verdict/acceptances/files.ts';
+import { appendAcceptances } from '../../../src/verdict/silences/acceptances/files.ts';
 import type { ObservedCluster } from '../../insights/targets.ts';
 import { INNER, web, cluster as withProbe } from '../probes/cluster.ts';
 import { ceph, instance, lxd } from '../small-cluster.ts';

@@ -2,7 +2,7 @@ import { expect, onTestFinished } from 'vitest';
 import { groupBy } from '../../../src/engine/list-at.ts';
 import type { Emit } from '../../../src/engine/metric.ts';
 import { emitAlerts } from '../../../src/telemetry/alert-metrics.ts';
-import type { Assessment } from '../../../src/verdict/assessment.ts';
+import type { Assessment } from '../../../src/verdict/evaluator.ts';
 
 /*
  * A trace records when each alert and outage changes, and why. It only reads the metrics on which the rules act, so it

@@ -1,7 +1,7 @@
 import { appendFileSync, copyFileSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { allItems } from '../../../../src/ui/rack/item.ts';
-import { findingsOf } from '../../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../../src/verdict/incidents/verdict.ts';
 import { runCommand } from '../../../cli/run-command.ts';
 import { pathOf } from '../../../released/releases.ts';
 import { temporaryFile } from '../../../support/temporary.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createLimits } from '../../../../src/checks/limits.ts';
 import { renderStatus, type Status } from '../../../../src/cli/status-text.ts';
 import { toVerdictResponse } from '../../../../src/http/responses/verdict.ts';
-import { lookOf } from '../../../../src/verdict/states/looks.ts';
+import { lookOf } from '../../../../src/verdict/incidents/states/looks.ts';
 import { HomeServer } from '../../../verdict/instances/home-server.ts';
 
 const TITLE = 'p/job has stopped by itself';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { selectSeries } from '../../../../src/verdict/alerts/select.ts';
+import { selectSeries } from '../../../../src/verdict/alerts/series.ts';
 import { watch } from '../../../verdict/assessing.ts';
 import { guest, network } from '../../../verdict/guests.ts';
 import { type Day, day, faultsOf, IPV6, LINK_LOCAL } from '../../../verdict/instances/day.ts';

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { InstanceReader } from '../../../../src/protocols/lxd/instance-reader.ts';
 import type { LxdApi, Query } from '../../../../src/protocols/lxd/server.ts';
 import { readInstanceFacts } from '../../../../src/sources/lxd/collectors/instance-facts.ts';
-import { isUrgent } from '../../../../src/verdict/outages/signs.ts';
+import { isUrgent } from '../../../../src/verdict/outages/triggers.ts';
 import { observe, START_MS } from '../../../verdict/events/observing.ts';
 import { network } from '../../../verdict/guests.ts';
 import { lxd } from '../../../verdict/small-cluster.ts';

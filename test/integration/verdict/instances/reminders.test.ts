@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findingsOf } from '../../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../../src/verdict/incidents/verdict.ts';
 import { HomeServer } from '../../../verdict/instances/home-server.ts';
 
 const REMINDER = 'InstanceDown web';

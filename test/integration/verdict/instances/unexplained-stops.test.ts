@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { defaultLimits } from '../../../../src/checks/limits.ts';
-import { findingsOf } from '../../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../../src/verdict/incidents/verdict.ts';
 import { HomeServer } from '../../../verdict/instances/home-server.ts';
 
 const WARNING = 'InstanceStopUnexplained p/web';

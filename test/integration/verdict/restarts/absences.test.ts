@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { findScenario } from '../../../../src/demo/scenarios/index.ts';
 import { MINUTE_MS } from '../../../../src/engine/units.ts';
-import { findingsOf } from '../../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../../src/verdict/incidents/verdict.ts';
 import type { ObservedCluster } from '../../../insights/targets.ts';
 import { disk, host } from '../../../sources/node/hosts.ts';
 import { temporaryFile } from '../../../support/temporary.ts';

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { findingsOf } from '../../../../src/verdict/verdict.ts';
+import { findingsOf } from '../../../../src/verdict/incidents/verdict.ts';
 import { type FrrVersion, inside, socketsOf, vtysh } from '../../../support/labs/frr.ts';
 import { until } from '../../../support/labs/lab.ts';
 import { start, viewsOf } from '../../../verdict/assessing.ts';

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import bcrypt from 'bcryptjs';
 import { expect, onTestFinished, test } from 'vitest';
 import { loadWebConfig } from '../../../../src/http/web-config.ts';
-import { readAcceptances } from '../../../../src/verdict/acceptances/files.ts';
+import { readAcceptances } from '../../../../src/verdict/silences/acceptances/files.ts';
 import { cause } from '../../../alerts/messages/play.ts';
 import { describeLab } from '../../../support/labs/lab.ts';
 import { temporaryFile } from '../../../support/temporary.ts';

@@ -1,0 +1,83 @@
+import { hasFindings } from '../../checks/alert-series.ts';
+import type { FaultDefinition } from '../../checks/definition.ts';
+import { affectsState, type DatedFinding, findingKey } from '../../checks/finding.ts';
+import { absenceAlerts } from '../../checks/members/absence.ts';
+import { timing } from '../../model/timing.ts';
+import type { Cover } from '../outages/outage.ts';
+import type { FindingSeries } from './series.ts';
+
+/** Why an alert needs no message of its own, the least certain first. `expected`: an outage is about to report it. */
+const explanations = ['expected', 'outage', 'cause', 'maintenance'] as const;
+
+export type Explanation = (typeof explanations)[number];
+
+export type Explain = (series: Omit<FindingSeries, 'value'>) => Explanation | undefined;
+
+const urgencyOf = ({ alert }: FaultDefinition): number =>
+  ['none', 'info', 'warning', 'critical'].indexOf(alert.severity);
+
+/** Of the alerts that fire for one finding, the most urgent tells of it; then one that sums several up; then its own. */
+const rankFor = (finding: DatedFinding, fault: FaultDefinition): number =>
+  4 * urgencyOf(fault) + 2 * Number(fault.judgedAs !== undefined) + Number(fault.name === finding.check);
+
+/** By the key of the finding. Planned work is no news, so its alerts stand for no others. */
+function findTellers(all: readonly FindingSeries[]) {
+  const tellers = new Map<string, { fault: FaultDefinition; finding: DatedFinding }>();
+  for (const { fault, findings } of all)
+    for (const finding of findings.filter(({ planned }) => !planned)) {
+      const other = tellers.get(finding.key);
+      if (!other || rankFor(finding, fault) > rankFor(finding, other.fault))
+        tellers.set(finding.key, { fault, finding });
+    }
+  return tellers;
+}
+
+/**
+ * A fault that an absent server can cause counts as its effect if it has begun since, and if rackwatch knows neither
+ * another cause nor the server that it depends on, as for a link to an unknown peer.
+ */
+function mayFollowAbsence(
+  { fault, findings, labels }: Parameters<Explain>[0],
+  absences: readonly DatedFinding[],
+): boolean {
+  if (!fault.alert.labels?.maintenance || fault.alert.labels.absent || labels['absent']) return false;
+  return findings.every(
+    ({ cause, sinceMs }) =>
+      !cause && absences.some((absence) => absence.sinceMs - timing.finding.effectLead <= sinceMs),
+  );
+}
+
+/**
+ * Decides which alerts notify. See "What is sent" in alerts/README.md.
+ * @param covers how the outages report each finding, by its key
+ */
+export function prepareExplanations(all: readonly FindingSeries[], covers: ReadonlyMap<string, Cover>): Explain {
+  const tellers = findTellers(all);
+  const absences = all.filter(({ fault }) => absenceAlerts.includes(fault.name)).flatMap(({ findings }) => findings);
+  const isTold = (fault: FaultDefinition, finding: DatedFinding): boolean => {
+    const own = tellers.get(finding.key)?.fault ?? fault;
+    if (own !== fault && urgencyOf(own) >= urgencyOf(fault)) return true;
+    const cause = finding.cause && tellers.get(findingKey(finding.cause));
+    if (!cause || (cause.finding.isEarlyWarning && finding.isOutOfService)) return false;
+    return urgencyOf(cause.fault) >= urgencyOf(fault);
+  };
+  const explain = (fault: FaultDefinition, finding: DatedFinding): Explanation | undefined => {
+    const isCritical = fault.alert.severity === 'critical';
+    if (finding.isMaintenance && hasFindings(fault) && !isCritical) return 'maintenance';
+    if (isTold(fault, finding)) return 'cause';
+    const cover = covers.get(finding.key);
+    if (cover === 'expected') return cover;
+    return cover === 'critical' || (cover && !isCritical) ? 'outage' : undefined;
+  };
+  return (series) => {
+    const { fault, findings } = series;
+    if (fault.alert.severity === 'none' || findings.length === 0) return undefined;
+    if (mayFollowAbsence(series, absences)) return 'maintenance';
+    const deciding = findings.some(affectsState) ? findings.filter(affectsState) : findings;
+    const found = new Set(deciding.map((finding) => explain(fault, finding)));
+    // An alert that sums findings up needs them all, so it is a part of the outage of each.
+    if (fault.judgedAs && deciding.some(({ key }) => covers.get(key) === 'critical') && found.has(undefined))
+      return 'outage';
+    return found.has(undefined) ? undefined : explanations.find((one) => found.has(one));
+  };
+}

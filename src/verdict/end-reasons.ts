@@ -1,0 +1,83 @@
+import type { CheckInput } from '../checks/check.ts';
+import { type DatedFinding, findingKey, isWorse, labelSetsOf, mutedUntilOf } from '../checks/finding.ts';
+import { faultsByName } from '../checks/index.ts';
+import { groupBy } from '../engine/list-at.ts';
+import { isSeenWorking } from './incidents/states/seen-working.ts';
+import { allFindingsOf, type Verdict } from './incidents/verdict.ts';
+
+/** `quiet`: a fault that counts events has had no further one, which doesn't show that its cause is gone. */
+export const endReasons = ['repaired', 'quiet', 'accepted', 'planned'] as const;
+
+/** Why an alert or an outage has ended. Without one, its closing message is neutral. */
+export interface Ending {
+  readonly reason: (typeof endReasons)[number];
+  /** The end of the acceptance or the planned work. */
+  readonly untilMs?: number | undefined;
+}
+
+/** Compares earlier findings with the current verdict. This is the only place that calls something a repair. */
+export class Endings {
+  readonly #input: CheckInput;
+  readonly #verdict: Verdict;
+  readonly #byThing: ReadonlyMap<string, readonly DatedFinding[]>;
+  /** The keys that the current findings had in an earlier release. */
+  readonly #formerKeys: ReadonlySet<string>;
+
+  constructor(input: CheckInput, verdict: Verdict) {
+    this.#input = input;
+    this.#verdict = verdict;
+    const findings = allFindingsOf(verdict);
+    this.#byThing = groupBy(findings, ({ thing }) => thing);
+    this.#formerKeys = new Set(findings.flatMap(({ formerId }) => (formerId ? findingKey(formerId) : [])));
+  }
+
+  /** The acceptance or planned work that covers any of these faults, unless that fault has become milder. */
+  findMuting(earlier: readonly DatedFinding[]): Ending | undefined {
+    for (const old of earlier) {
+      const muted = this.#byThing.get(old.thing)?.find((one) => mutedUntilOf(one) !== undefined && continues(one, old));
+      if (muted)
+        return { reason: muted.acceptedUntilMs === undefined ? 'planned' : 'accepted', untilMs: mutedUntilOf(muted) };
+    }
+    return undefined;
+  }
+
+  /**
+   * Undefined unless rackwatch sees that the faults are over.
+   * @param needed whether one recovery is enough, as for "all routers are silent"
+   * @param known the keys of all findings when these were last seen. Any other finding may have taken their place.
+   */
+  findRecovery(
+    earlier: readonly DatedFinding[],
+    needed: 'all' | 'any',
+    known?: ReadonlySet<string>,
+  ): Ending | undefined {
+    const over = earlier.filter((old) => this.#isOver(old, known));
+    if (over.length === 0 || (needed === 'all' && over.length < earlier.length)) return undefined;
+    return { reason: over.some(countsEvents) ? 'quiet' : 'repaired' };
+  }
+
+  #isOver(old: DatedFinding, known: ReadonlySet<string> | undefined): boolean {
+    // The fault goes on under a new id.
+    if (this.#formerKeys.has(old.key) && !this.#byThing.has(old.thing)) return false;
+    const mayReplace = (one: DatedFinding) => known?.has(one.key) === false && !isMilder(one, old);
+    const current = this.#byThing.get(old.thing) ?? [];
+    if (current.some((one) => continues(one, old) || mayReplace(one))) return false;
+    return !this.#input.limits.isOff(old.check) && isSeenWorking(old, this.#input, this.#verdict);
+  }
+}
+
+const isMilder = (one: DatedFinding, old: DatedFinding): boolean =>
+  isWorse((old.ifConfirmed ?? old).state, (one.ifConfirmed ?? one).state);
+
+/** Whether a finding about the same thing is still the old fault, or hides it. */
+function continues(one: DatedFinding, old: DatedFinding): boolean {
+  if (one.isOutOfService || one.state === 'unknown' || one.check === old.supersededBy) return true;
+  // A finding can bundle several alerts, such as those of two full file systems.
+  return one.key === old.key && !isMilder(one, old) && labelSetsOf(one).length >= labelSetsOf(old).length;
+}
+
+function countsEvents({ check, isEarlyWarning }: DatedFinding): boolean {
+  const fault = faultsByName.get(check);
+  const isFlapping = isEarlyWarning === true && fault?.check?.counter !== undefined;
+  return isFlapping || fault?.reportsPastEvents === true;
+}

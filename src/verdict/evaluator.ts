@@ -1,0 +1,267 @@
+import type { CheckInput } from '../checks/check.ts';
+import type { FindingId } from '../checks/finding.ts';
+import { listSplitThings } from '../checks/hardware/servers.ts';
+import { findFaults } from '../checks/index.ts';
+import { type FactsView, factsView } from '../engine/insight.ts';
+import type { Emit } from '../engine/metric.ts';
+import { exposedTexts } from '../engine/snapshot.ts';
+import type { TargetView } from '../engine/target.ts';
+import type { InsightResult } from '../insights/run-insight.ts';
+import { lastingStore } from '../model/established/established.ts';
+import { withHangingStarts } from '../model/hanging-starts.ts';
+import type { FailureImpact } from '../model/next-failure/next-failure.ts';
+import { withoutRequests } from '../model/routes.ts';
+import type { ServerMembers } from '../model/survival/server-members.ts';
+import type { Preflight } from '../preflight/preflight.ts';
+import { samplesOf } from '../usage/samples.ts';
+import { Alerts } from './alerts/alerts.ts';
+import { learnLasting, withLasting } from './expectations/established-store.ts';
+import type { KnownThings } from './expectations/expectations.ts';
+import type { Observation } from './expectations/learner.ts';
+import { memoryIn } from './expectations/reader-memory.ts';
+import { SettingMemory } from './expectations/setting-memory.ts';
+import { createCheckInput, deriveRouteFaults, deriveServices, serverMembersOf } from './findings/check-input.ts';
+import { listUnread } from './findings/evidence/after-restart.ts';
+import { EvidenceOfReads } from './findings/evidence/evidence.ts';
+import { withReachabilityOf } from './findings/evidence/gaps.ts';
+import { allFindingsOf, computeVerdict, findingsOf, type Verdict } from './incidents/verdict.ts';
+import { migrateThings, migrationTo } from './migration.ts';
+import { askPreflight, deriveFailureImpact, type InsightFacts, runInsights } from './queries.ts';
+import { RebootAnswers } from './reboot-answers.ts';
+import { listRebootSigns } from './reboots.ts';
+import { type Evaluation, Records } from './records.ts';
+import type { AssessmentSettings } from './settings.ts';
+import type { AcceptanceLines } from './silences/acceptances/files.ts';
+import { settle } from './silences/acceptances/reconcile.ts';
+import { unplanned } from './silences/planned-work/apply.ts';
+import { listScopes } from './silences/planned-work/work.ts';
+import { Continuity } from './state.ts';
+import { StateFolder, type StateFolderOptions, type Stores } from './store/state-folder.ts';
+
+/**
+ * Combines the facts of all targets. It runs the insights, tracks which expected things are missing, and computes the
+ * verdict. Only `update` changes the state and writes files.
+ */
+export class Assessment {
+  readonly weeklyReport: StateFolder['weeklyReport'];
+  readonly records: Records;
+  readonly rebootAnswers: RebootAnswers;
+  readonly alerts = new Alerts();
+  readonly remembered = (kind: string) => this.#stores.expectations.remembered(kind);
+  readonly nameOfFault = (fault: FindingId) => this.#stores.seenFaults.nameOf(fault);
+  readonly memoryOf = (source: string, target: string) =>
+    memoryIn(() => this.#stores.expectations.things, source, target);
+  readonly #lasting = this.memoryOf(lastingStore.source, lastingStore.target);
+  readonly #completed = new WeakMap<FactsView, FactsView>();
+  readonly #folder: StateFolder;
+  readonly #writesStateFile: boolean;
+  #settings: AssessmentSettings;
+  #settingMemory: SettingMemory;
+  /** Undefined before the first update. */
+  #continuity: Continuity | undefined;
+
+  constructor(settings: AssessmentSettings, options: StateFolderOptions) {
+    this.#settings = settings;
+    this.#settingMemory = new SettingMemory(this.memoryOf, settings.clusterValues);
+    this.#writesStateFile = options.writesStateFile;
+    this.records = new Records(options.log);
+    this.#folder = new StateFolder(settings.expectations, this.records, options);
+    this.weeklyReport = this.#folder.weeklyReport;
+    this.rebootAnswers = new RebootAnswers(options.clock);
+    this.#migrate();
+  }
+
+  get #stores(): Stores {
+    return this.#folder.stores;
+  }
+
+  configure(settings: AssessmentSettings): void {
+    this.#settings = settings;
+    this.#settingMemory = new SettingMemory(this.memoryOf, settings.clusterValues);
+    this.#folder.configure(settings.expectations);
+    this.#continuity?.interrupt();
+    this.#migrate();
+  }
+
+  /** The collectors use their memory in the first read, before anything is learned. */
+  #migrate(): void {
+    migrateThings(this.#stores.expectations.things, migrationTo(this.#settings.digests));
+  }
+
+  /** Keeps all ages as they are after a step of the wall clock. The start times are shown and stored, so they are wall times. */
+  followClock(stepMs: number): void {
+    this.#continuity?.followClock(stepMs);
+    this.alerts.followClock(stepMs);
+    this.records.followClock(stepMs);
+  }
+
+  /** The facts of the targets, with the reasons for which instances do not run, and whether they should. */
+  factsOf(views: readonly TargetView[], nowMs: number): FactsView {
+    const { events, expectations } = this.#stores;
+    const facts = events.complete(factsView(views), nowMs);
+    const observed = { facts, hasSeen: expectations.hasSeen, nowMs };
+    const reportsUnexplained = !this.#settings.limits.isOff('InstanceStopUnexplained');
+    const completed =
+      this.#completed.get(facts) ??
+      this.#settingMemory.withActualRoles(
+        withHangingStarts(withLasting(this.#lasting, observed, reportsUnexplained), nowMs),
+      );
+    this.#completed.set(facts, completed);
+    return completed;
+  }
+
+  /** The verdict that `update` would reach now. */
+  verdict(views: readonly TargetView[], nowMs: number): Verdict {
+    return this.preview(views, nowMs).verdict;
+  }
+
+  preview(views: readonly TargetView[], nowMs: number): Evaluation {
+    const past = this.#pastAt(nowMs);
+    const known = this.#stores.expectations.preview(this.#observation(views, nowMs));
+    const input = this.#createInput(views, nowMs, { ...known, past });
+    return { input, verdict: this.#judge(input, views, past).verdict };
+  }
+
+  #pastAt(nowMs: number): Continuity {
+    const { state_file } = this.#settings.expectations;
+    return this.#continuity ?? new Continuity(this.#stores.verdictFile.read(state_file, nowMs), nowMs);
+  }
+
+  /** Runs the checks after a read. Updates the expectations, the history, the previous verdict and their files. */
+  update(views: readonly TargetView[], nowMs: number): Evaluation {
+    const errors = this.#folder.refresh();
+    const past = this.#pastAt(nowMs);
+    const known = this.#stores.expectations.observe(this.#observation(views, nowMs));
+    const input = this.#createInput(views, nowMs, { ...known, past }, errors);
+    const { state_file } = this.#settings.expectations;
+    const { added, sightings, verdict } = this.#judge(input, views, past);
+    learnLasting(this.#lasting, input, verdict.plannedWork);
+    this.#settingMemory.learn(input.facts);
+    past.recoveries.update(input, verdict);
+    this.#stores.acceptances.add(state_file, added, nowMs);
+    const previousFindings = past.findings;
+    past.advance(
+      { verdict, sightings, counts: input.counts, unread: listUnread(views, this.#settings.profiles) },
+      views,
+      nowMs,
+    );
+    this.#continuity = past;
+    this.alerts.update({ input, verdict }, past, previousFindings);
+    if (this.#stores.isWriter) {
+      this.#stores.plannedWork.compact(state_file, nowMs);
+      const stored = past.toStored();
+      if (stored) this.#stores.verdictFile.update(state_file, stored);
+    }
+    const events = this.#stores.events.update(factsView(views), findingsOf(verdict), nowMs);
+    this.records.add(
+      { input, verdict, views, events },
+      this.#writesStateFile ? state_file : undefined,
+      previousFindings,
+    );
+    if (this.#stores.isWriter) this.#listForCommands({ input, verdict });
+    return { input, verdict };
+  }
+
+  #listForCommands({ input, verdict }: Evaluation): void {
+    const { digests, expectations } = this.#settings;
+    const findings = findingsOf(verdict).map(unplanned);
+    const scopes = listScopes(input.facts, this.records.lastKnown);
+    this.#stores.seenFaults.update(expectations.state_file, { ...input, findings, scopes }, Object.keys(digests));
+  }
+
+  /** Computes the verdict, and the lines that it adds to the acceptances. */
+  #judge(stored: CheckInput, views: readonly TargetView[], past: Continuity) {
+    // The input of the last result stays in memory, and must not hold the samples.
+    const input = { ...stored, samples: samplesOf(views, exposedTexts) };
+    const { nowMs, targets, undiscovered = [] } = input;
+    const { state_file } = this.#settings.expectations;
+    const { findings: previousFindings, sightings, unread, verdict: previous } = past;
+    const readAcceptances = (added?: AcceptanceLines) =>
+      this.#stores.acceptances.read(state_file, added, migrationTo(this.#settings.digests));
+    const acceptances = readAcceptances();
+    const work = this.#stores.plannedWork.read(state_file, nowMs);
+    const evidence = new EvidenceOfReads({
+      views,
+      undiscovered,
+      isMember: (name) =>
+        ['lxd', 'incus'].some((source) => input.hasSeen({ source, target: 'cluster', kind: 'member', name })),
+      nowMs,
+      profiles: this.#settings.profiles,
+      past: { atMs: previous?.atMs ?? nowMs, findings: previousFindings, sightings, unread },
+      findWith: (other) => findFaults({ ...this.#withOtherFacts(stored, other), previousFindings }),
+    });
+    const draft = computeVerdict(input, previous, acceptances, evidence, work);
+    const findings = allFindingsOf(draft);
+    const isRebooting = listRebootSigns(findings, input).length > 0;
+    const recovered = past.recoveries.complete;
+    const splitThings = acceptances.size === 0 ? [] : listSplitThings(input.facts);
+    const situation = { findings, previousFindings, targets, nowMs, isRebooting, recovered, splitThings };
+    const added = settle(acceptances, situation);
+    const verdict =
+      added.entries.length === 0 ? draft : computeVerdict(input, previous, readAcceptances(added), evidence, work);
+    return { added, verdict, sightings: evidence.sightingsOf(allFindingsOf(verdict)) };
+  }
+
+  #withOtherFacts(input: CheckInput, views: readonly TargetView[]): CheckInput {
+    const { nowMs } = input;
+    const { hasSeen, missing } = this.#stores.expectations.preview(this.#observation(views, nowMs));
+    const assumed = withoutRequests(this.factsOf(views, nowMs));
+    const facts = withReachabilityOf(input.facts, assumed);
+    const { insights } = this.#settings;
+    return {
+      ...input,
+      facts,
+      missing,
+      ...deriveServices(insights, { facts, nowMs, hasSeen }),
+      ...deriveRouteFaults(insights, facts),
+    };
+  }
+
+  #observation(views: readonly TargetView[], nowMs: number): Observation {
+    const targets = views.map(({ lastCycle, source, target, up }) => ({ source, target, up, isUnread: !lastCycle }));
+    return { facts: this.factsOf(views, nowMs), targets, sources: this.#settings.digests, nowMs };
+  }
+
+  #createInput(
+    views: readonly TargetView[],
+    nowMs: number,
+    { past, ...known }: KnownThings & { readonly past: Continuity },
+    stateErrors = this.#folder.errors,
+  ): CheckInput {
+    const facts = this.factsOf(views, nowMs);
+    const stored = { ...known, remembered: this.remembered, reportError: this.weeklyReport.error, stateErrors };
+    const outdated = this.#settingMemory.findOutdated(facts, views);
+    return createCheckInput(this.#settings, views, { facts, nowMs, outdated, ...stored }, past);
+  }
+
+  /** Whether a member can be rebooted now. */
+  preflight(
+    views: readonly TargetView[],
+    nowMs: number,
+    name: string,
+    freshnessFailures?: ReadonlyMap<string, string>,
+  ): Preflight {
+    return askPreflight(this.preview(views, nowMs), name, freshnessFailures);
+  }
+
+  /** The configured member of each OVN database server, by address. */
+  get serverMembers(): ServerMembers {
+    return serverMembersOf(this.#settings.insights);
+  }
+
+  failureImpact(input: InsightFacts): FailureImpact {
+    return deriveFailureImpact(this.#settings.insights, input, this.#stores.expectations.hasSeen);
+  }
+
+  deriveInsights(evaluation: Evaluation): Promise<InsightResult[]> {
+    return runInsights(this.#settings.insights, evaluation, this.#stores.expectations.hasSeen);
+  }
+
+  emitExpectations(emit: Emit): void {
+    this.#stores.expectations.emit(emit);
+  }
+
+  async close(): Promise<void> {
+    this.#folder.close(this.#continuity?.toStored());
+  }
+}

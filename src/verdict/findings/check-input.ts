@@ -1,0 +1,93 @@
+import type { z } from 'zod';
+import type { CheckInput } from '../../checks/check.ts';
+import { advanceCounts } from '../../checks/counts.ts';
+import { counters } from '../../checks/index.ts';
+import type { Limits } from '../../checks/template.ts';
+import { toWatchedTarget } from '../../checks/watching/targets.ts';
+import type { ConfiguredInsight } from '../../config/load.ts';
+import type { LayerName } from '../../config/not-monitored.ts';
+import type { SourceProfile } from '../../engine/cluster-part.ts';
+import type { FactsView, Insight } from '../../engine/insight.ts';
+import type { TargetView } from '../../engine/target.ts';
+import { redundancy } from '../../insights/redundancy.ts';
+import { routes } from '../../insights/routes.ts';
+import { configuredServices } from '../../insights/services.ts';
+import { survival } from '../../insights/survival.ts';
+import { listLayers } from '../../model/layers.ts';
+import { routeFaults } from '../../model/routes.ts';
+import type { ServerMembers } from '../../model/survival/server-members.ts';
+import { samplesOf } from '../../usage/samples.ts';
+import type { KnownThings } from '../expectations/expectations.ts';
+import type { Continuity } from '../state.ts';
+
+type Insights = readonly ConfiguredInsight[];
+
+export interface InputSettings {
+  readonly insights: Insights;
+  readonly limits: Limits;
+  readonly notMonitored: readonly LayerName[];
+  readonly setup?: CheckInput['setup'];
+  readonly clusterValues?: CheckInput['clusterValues'];
+  readonly delivery?: {
+    readonly state: CheckInput['delivery'];
+    readonly alerts: CheckInput['activeAlerts'];
+    readonly files?: CheckInput['runningFiles'];
+  };
+  readonly ownCertificates?: CheckInput['ownCertificates'];
+  /** The profiles of all sources, by source name. */
+  readonly profiles: ReadonlyMap<string, SourceProfile>;
+}
+
+/** The part of the input that needs the stored files. */
+type Known = KnownThings &
+  Pick<CheckInput, 'facts' | 'nowMs' | 'outdated' | 'remembered' | 'reportError' | 'stateErrors'>;
+
+export function createCheckInput(
+  settings: InputSettings,
+  views: readonly TargetView[],
+  known: Known,
+  past: Continuity,
+): CheckInput {
+  const { clusterValues, delivery, insights, limits, notMonitored, ownCertificates = [], profiles, setup } = settings;
+  const { facts, nowMs } = known;
+  const { countedSinceMs, findings } = past;
+  return {
+    limits,
+    setup,
+    clusterValues,
+    ownCertificates,
+    ...known,
+    delivery: delivery?.state,
+    runningFiles: delivery?.files,
+    activeAlerts: delivery?.alerts,
+    targets: views.map(toWatchedTarget(profiles)),
+    layers: listLayers(facts, { sources: views.map(({ source }) => source), notMonitored }),
+    countedSinceMs,
+    counts: advanceCounts(past.counts, counters, { facts, findings, nowMs, samples: samplesOf(views) }),
+    ...deriveServices(insights, known),
+    servers: serverMembersOf(insights),
+    ...deriveRouteFaults(insights, facts),
+  };
+}
+
+export function deriveServices(
+  insights: Insights,
+  { facts, hasSeen, nowMs }: Pick<CheckInput, 'facts' | 'hasSeen' | 'nowMs'>,
+): Pick<CheckInput, 'services' | 'rows'> {
+  const services = configuredServices({ facts, nowMs, hasSeen, configs: configsOf(insights) });
+  return { services, rows: configOf(insights, redundancy) ? services.rows : [] };
+}
+
+export function deriveRouteFaults(insights: Insights, facts: FactsView) {
+  const config = configOf(insights, routes);
+  return (config && routeFaults(facts, config)) ?? { missingRoutes: [] };
+}
+
+export const serverMembersOf = (insights: Insights): ServerMembers => configOf(insights, survival)?.servers ?? {};
+
+export const configsOf = (insights: Insights): Readonly<Record<string, unknown>> =>
+  Object.fromEntries(insights.map(({ config, insight }) => [insight.name, config]));
+
+/** Undefined if the insight is disabled. */
+export const configOf = <S extends z.ZodObject>(insights: Insights, insight: Insight<S>) =>
+  insights.find((candidate) => (candidate.insight as unknown) === insight)?.config as z.output<S> | undefined;

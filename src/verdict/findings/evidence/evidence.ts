@@ -1,0 +1,110 @@
+import { type Evidence, needsEvidence } from '../../../checks/evidence.ts';
+import { type DatedFinding, type Finding, findingKey, isWorse, type OldEvidence } from '../../../checks/finding.ts';
+import type { TargetView } from '../../../engine/target.ts';
+import type { KnownThing } from '../../../model/inventories/things.ts';
+import type { Cluster } from './after-restart.ts';
+import { gapsAfterRestart, withUndiscovered } from './after-restart.ts';
+import { type Gap, hasGap, type Variant, withLostFacts, withoutOldFacts, withoutSamples } from './gaps.ts';
+
+/** For each finding, by its key, the targets with the facts from which it followed. */
+export type Sightings = ReadonlyMap<string, readonly TargetView[]>;
+
+export interface EvidenceInput extends Cluster {
+  readonly views: readonly TargetView[];
+  readonly undiscovered: readonly KnownThing[];
+  readonly nowMs: number;
+  /** The last verdict. */
+  readonly past: {
+    readonly atMs: number;
+    readonly findings: readonly DatedFinding[];
+    readonly sightings: Sightings;
+    readonly unread: readonly string[];
+  };
+  /** Runs all checks on other facts. */
+  findWith(views: readonly TargetView[]): readonly Finding[];
+}
+
+/** Limits the runs of the checks for old findings. The others stay while their reads fail. */
+const MAX_RUNS_FOR_EXPIRED = 3;
+
+/**
+ * Finds out on which reads a finding rests, by running the checks again: without the old facts that sources still have, or
+ * with those that they have lost. That only happens if there is both a finding and a failed read.
+ */
+export class EvidenceOfReads implements Evidence {
+  readonly #input: EvidenceInput;
+  readonly #hasGaps: boolean;
+  readonly #expectedViews: readonly TargetView[];
+  #withoutOld: Variant | undefined;
+  readonly #withLost = new Map<readonly TargetView[], Variant>();
+  readonly #results = new Map<Variant, ReadonlyMap<string, Finding>>();
+  readonly #foundOnOldFacts = new Set<string>();
+
+  constructor(input: EvidenceInput) {
+    this.#input = input;
+    this.#expectedViews = withUndiscovered(input.views, input.undiscovered);
+    this.#hasGaps = input.views.some((view) => hasGap(view, input.profiles));
+  }
+
+  ofFound(finding: Finding): OldEvidence | undefined {
+    if (!this.#hasGaps) return undefined;
+    this.#withoutOld ??= withoutOldFacts(this.#input.views);
+    const { gaps } = this.#withoutOld;
+    if (gaps.length === 0 || this.#shows(this.#withoutOld, finding)) return undefined;
+    this.#foundOnOldFacts.add(findingKey(finding));
+    return { readAtMs: this.#input.nowMs - ageOf(gaps), unread: gaps.map(({ id }) => id), isExpired: false };
+  }
+
+  ofLost(finding: DatedFinding): OldEvidence | undefined {
+    if (!this.#hasGaps) return undefined;
+    const { nowMs, past } = this.#input;
+    const { key, oldEvidence } = finding;
+    const variant = this.#variantFor(key);
+    const gaps = variant?.gaps ?? gapsAfterRestart(finding, past, this.#expectedViews, this.#input);
+    const isOverLimit = oldEvidence?.isExpired && this.#results.size >= MAX_RUNS_FOR_EXPIRED;
+    if (gaps.length === 0 || (variant && !isOverLimit && !this.#shows(variant, finding))) return undefined;
+    const readAtMs = oldEvidence?.readAtMs ?? past.atMs - ageOf(gaps);
+    const isExpired = oldEvidence?.isExpired || gaps.every(({ maxAgeMs }) => nowMs - readAtMs >= maxAgeMs);
+    return { readAtMs, unread: gaps.map(({ id }) => id), isExpired };
+  }
+
+  /** The sightings for the next verdict. */
+  sightingsOf(findings: readonly DatedFinding[]): Sightings {
+    const sightings = new Map<string, readonly TargetView[]>();
+    const { views } = this.#input;
+    // Findings with the same views share the copy, and so one run of the checks.
+    const copies = new Map<readonly TargetView[], readonly TargetView[]>();
+    // After a pause, checks do not see the targets that have not been asked again.
+    const isResuming = views.some(({ isOutdated }) => isOutdated);
+    for (const { key, oldEvidence } of findings.filter(needsEvidence)) {
+      const isKept = oldEvidence && !this.#foundOnOldFacts.has(key);
+      const variant = isKept || isResuming ? this.#variantFor(key) : undefined;
+      if (isKept && !variant) continue;
+      const seen = variant?.views ?? views;
+      const copy = copies.get(seen) ?? seen.map(withoutSamples);
+      copies.set(seen, copy);
+      sightings.set(key, copy);
+    }
+    return sightings;
+  }
+
+  /** Undefined for a finding of an earlier process. */
+  #variantFor(key: string): Variant | undefined {
+    const { past, profiles } = this.#input;
+    const sighting = past.sightings.get(key);
+    if (sighting && !this.#withLost.has(sighting))
+      this.#withLost.set(sighting, withLostFacts(this.#expectedViews, sighting, profiles));
+    return sighting && this.#withLost.get(sighting);
+  }
+
+  #shows(variant: Variant, finding: Finding): boolean {
+    const results =
+      this.#results.get(variant) ?? new Map(this.#input.findWith(variant.views).map((one) => [findingKey(one), one]));
+    this.#results.set(variant, results);
+    const found = results.get(findingKey(finding));
+    return found !== undefined && !isWorse(finding.state, (found.ifConfirmed ?? found).state);
+  }
+}
+
+/** It is not known which of several gaps matters, so the oldest counts. */
+const ageOf = (gaps: readonly Gap[]): number => gaps.reduce((max, { ageMs }) => Math.max(max, ageMs), 0);

@@ -1,0 +1,48 @@
+import { expressionsOf, sourcesOf, sourcesOfAlert } from '../../checks/alert-inputs.ts';
+import type { FaultDefinition } from '../../checks/definition.ts';
+import { faults as allFaults } from '../../checks/index.ts';
+import { type MetricNames, metricNamesIn } from '../../checks/metric-names.ts';
+import type { InputName } from '../../model/not-verified/item.ts';
+import type { Feature } from '../../model/not-verified/setup.ts';
+
+export type Faults = readonly FaultDefinition[];
+
+/** The alerts of the file `hosts` work without a source, but are about the members. */
+export const sourcesOfFault = ({ alert }: FaultDefinition): readonly string[] =>
+  alert.file === 'hosts' ? [...sourcesOf('lxd'), 'node'] : sourcesOfAlert(alert);
+
+/** Finds the faults that need an input. The answers are cached, because rendering the PromQL takes longer than a scrape. */
+export function indexFaults(faults: Faults) {
+  const answers = new Map<string, Faults>();
+  const select = (key: string, isSelected: (fault: FaultDefinition) => boolean | undefined): Faults => {
+    const selected = answers.get(key) ?? faults.filter(isSelected);
+    answers.set(key, selected);
+    return selected;
+  };
+  let metricsByFault: ReadonlyMap<FaultDefinition, MetricNames> | undefined;
+  const reads = (fault: FaultDefinition, metric: string) => {
+    metricsByFault ??= new Map(faults.map((one) => [one, metricNamesIn(expressionsOf(one).join('\n'))]));
+    return metricsByFault.get(fault)?.has(metric);
+  };
+  return {
+    withoutCheck: faults.filter(({ check, judgedAs, name }) => !check && !judgedAs && name !== 'Outage'),
+    ofInput: (name: InputName) => select(`input ${name}`, ({ inputs }) => inputs?.includes(name)),
+    ofSource: (name: string) => select(`source ${name}`, (fault) => sourcesOfFault(fault).includes(name)),
+    ofMetrics: (names: readonly string[]) =>
+      select(`metrics ${names}`, (fault) => names.some((name) => reads(fault, name))),
+    ofFeature: (feature: Feature) =>
+      select(
+        `feature ${feature.source} ${feature.name}`,
+        (fault) => declares(fault, feature) || feature.metrics.some(({ name }) => reads(fault, name)),
+      ),
+  };
+}
+
+export type FaultIndex = ReturnType<typeof indexFaults>;
+
+function declares(fault: FaultDefinition, { name, source }: Feature): boolean {
+  const collectors = fault.collectors ?? fault.check?.needs?.collectors ?? [];
+  return collectors.includes(name) && sourcesOfFault(fault).includes(source);
+}
+
+export const shippedFaults = indexFaults(allFaults);

@@ -1,0 +1,179 @@
+import { affectsState, type DatedFinding, findingKey, rankOf, type VerdictState, worst } from '../../checks/finding.ts';
+import type { ClusterPart } from '../../engine/cluster-part.ts';
+import { groupBy, listAt } from '../../engine/list-at.ts';
+import { timing } from '../../model/timing.ts';
+import { faultKey } from '../text/clauses.ts';
+import { type Description, describeIncident, type Story } from '../text/description.ts';
+import { type Availability, isLostInstance } from './states/availability.ts';
+
+/** A finding without a cause, or equal ones that have caused one outage, together with all that follows from them. */
+export interface Incident extends Story, Description {
+  /** The key of `cause`. */
+  readonly key: string;
+  /** The first of `causes`. */
+  readonly cause: DatedFinding;
+  /** The causes and the effects, the worst first. */
+  readonly findings: readonly DatedFinding[];
+  /** The worst state of its findings, and `broken` if an instance is down. */
+  readonly state: VerdictState;
+  /** A planned absence that has no outage among its effects. */
+  readonly isMaintenance: boolean;
+  /** Set if all its findings are accepted: the earliest end of their acceptances. */
+  readonly acceptedUntilMs?: number | undefined;
+  /** For failing probes without a cause: the worst other incident that began with them. `groupIncidents` sets it. */
+  readonly coincident?: Incident | undefined;
+}
+
+/**
+ * The incidents of some findings, the worst first. A finding whose cause is not among them is a cause itself.
+ * @param isSelected by default, those that affect the state
+ */
+export function listIncidents(
+  findings: readonly DatedFinding[],
+  availability: readonly Availability[] = [],
+  isSelected = affectsState,
+): readonly Incident[] {
+  const faults = findings.filter(isSelected);
+  const byKey = new Map(faults.map((fault) => [fault.key, fault]));
+  const rootOf = (finding: DatedFinding) => (finding.cause && byKey.get(findingKey(finding.cause))) ?? finding;
+  const firstOf = joinEqualCauses(faults, rootOf);
+  const losses = new Map<DatedFinding, Availability[]>();
+  for (const loss of availability) {
+    const causes = loss.faults?.filter(isSelected).map((fault) => firstOf(rootOf(fault)));
+    for (const cause of new Set(causes)) listAt(losses, cause).push(loss);
+  }
+  const incidents: Incident[] = [];
+  for (const [cause, own] of groupBy(faults, (fault) => firstOf(rootOf(fault)))) {
+    const others = own.filter((fault) => fault !== cause && rootOf(fault) === fault);
+    incidents.push(toIncident([cause, ...others], own, losses.get(cause) ?? []));
+  }
+  return incidents.sort(worstIncidentFirst);
+}
+
+/**
+ * An outage has one `cause`, but can have needed several equal faults, such as all sessions with providers. Returns a
+ * function that maps each of those to the same one.
+ */
+function joinEqualCauses(
+  faults: readonly DatedFinding[],
+  rootOf: (finding: DatedFinding) => DatedFinding,
+): (root: DatedFinding) => DatedFinding {
+  const byThing = groupBy(faults, ({ thing }) => thing);
+  const about = (things: readonly string[] = []) => things.flatMap((thing) => byThing.get(thing) ?? []);
+  const joined = new Map<DatedFinding, DatedFinding>();
+  const firstOf = (root: DatedFinding): DatedFinding => {
+    const other = joined.get(root);
+    return other ? firstOf(other) : root;
+  };
+  for (const outage of faults.filter((fault) => fault.state === 'broken' && rootOf(fault) !== fault)) {
+    const first = firstOf(rootOf(outage));
+    const absent = about(outage.dependsOn).filter(({ isOutOfService }) => isOutOfService);
+    for (const candidate of [...absent, ...about(outage.possibleCauses)]) {
+      const other = firstOf(rootOf(candidate));
+      if (other !== first && faultKey(other) === faultKey(first)) joined.set(other, first);
+    }
+  }
+  const roots = faults.filter((fault) => joinsWithoutEffect(fault) && firstOf(rootOf(fault)) === fault);
+  for (const [first, ...others] of groupBy(roots, (fault) => `${fault.cuts} ${faultKey(fault)}`).values())
+    for (const other of others) joined.set(other, first as DatedFinding);
+  return firstOf;
+}
+
+/**
+ * Equal faults that belong together even if no outage follows from them: those that cut the same step, such as the
+ * virtual routers of both address families, and the BGP sessions of a host that has none left.
+ */
+const joinsWithoutEffect = ({ brief, check, cuts, state }: DatedFinding): boolean =>
+  (state === 'broken' && cuts !== undefined) || (check === 'BgpSessionDown' && brief !== undefined);
+
+function toIncident(causes: Story['causes'], own: readonly DatedFinding[], losses: readonly Availability[]): Incident {
+  const [cause] = causes;
+  const findings = own.toSorted(worstFirst);
+  const roots = new Set(causes);
+  const story = { causes, effects: findings.filter((finding) => !roots.has(finding)), losses };
+  const ofCluster = findings.filter(({ part }) => part !== 'watching');
+  const isOutage = losses.some(isLostInstance);
+  const acceptedUntilMs = findings.reduce((until, one) => Math.min(until, one.acceptedUntilMs ?? 0), Infinity);
+  return {
+    key: cause.key,
+    cause,
+    findings,
+    state: isOutage ? 'broken' : worst((ofCluster.length > 0 ? ofCluster : findings).map(({ state }) => state)),
+    isMaintenance: !isOutage && findings.every(({ isMaintenance }) => isMaintenance),
+    acceptedUntilMs: acceptedUntilMs || undefined,
+    ...story,
+    ...describeIncident(story),
+  };
+}
+
+/** Clients have lost something, or no server can tell whether they have. */
+export const isOutageIncident = ({ findings, state }: Incident): boolean =>
+  state === 'broken' || findings.some(({ silence }) => silence);
+
+/** Describes several incidents as one. Causes of another kind than the first count as effects. @param incidents the worst first */
+export function mergeIncidents(incidents: readonly Incident[]): Incident {
+  const [first] = incidents as readonly [Incident];
+  if (incidents.length === 1) return first;
+  const others = incidents
+    .flatMap(({ causes }) => causes)
+    .filter((cause) => cause !== first.cause && faultKey(cause) === faultKey(first.cause));
+  const findings = incidents.flatMap((incident) => incident.findings);
+  return toIncident([first.cause, ...others], findings, [...new Set(incidents.flatMap(({ losses }) => losses))]);
+}
+
+/** Up to this many incidents without a plural are shown one by one. */
+const MAX_SIMILAR = 2;
+
+/** What a reader sees: the same fault of several things takes one clause, card, row or task. */
+export function groupIncidents(incidents: readonly Incident[]): readonly Incident[] {
+  const byFault = groupBy(incidents, ({ acceptedUntilMs, cause, state }) =>
+    [state, cause.work?.thing, acceptedUntilMs, faultKey(cause)].join(' '),
+  );
+  const groups = [...byFault.values()].flatMap((similar) => {
+    if (similar.length > MAX_SIMILAR) return mergeIncidents(similar);
+    return [...groupBy(similar, ({ cause }) => cause.brief ?? cause.plural ?? cause.text).values()].map(mergeIncidents);
+  });
+  return groups.map((group) =>
+    isUnexplained(group) ? { ...group, coincident: findCoincident(group, groups) } : group,
+  );
+}
+
+const isUnexplained = ({ cause, state }: Incident): boolean => state === 'broken' && cause.subject.kind === 'probe';
+
+const findCoincident = ({ sinceMs }: Incident, all: readonly Incident[]): Incident | undefined =>
+  all.find(
+    ({ cause, findings, sinceMs: otherMs }) =>
+      cause.subject.kind !== 'probe' &&
+      !cause.isPending &&
+      !cause.isUnconfirmed &&
+      findings.some(({ part }) => part !== 'watching') &&
+      otherMs > sinceMs - timing.incident.effectLead &&
+      otherMs < sinceMs + timing.finding.sameEvent,
+  );
+
+function worstIncidentFirst(a: Incident, b: Incident): number {
+  const [worstOfA = a.cause] = a.findings;
+  const [worstOfB = b.cause] = b.findings;
+  return (
+    Number(worstOfA.part === 'watching') - Number(worstOfB.part === 'watching') ||
+    rankOf(a.state) - rankOf(b.state) ||
+    Number(a.isMaintenance) - Number(b.isMaintenance) ||
+    byReach(worstOfA, worstOfB) ||
+    b.effects.length - a.effects.length ||
+    b.sinceMs - a.sinceMs
+  );
+}
+
+/** Parts by how directly clients notice a fault in them. */
+const partsByReach: readonly ClusterPart[] = [
+  ...(['instances', 'storage', 'routing', 'network'] as const),
+  ...(['services', 'members', 'hardware', 'watching'] as const),
+];
+
+const byReach = (a: DatedFinding, b: DatedFinding): number =>
+  Number(b.affectsAll ?? false) - Number(a.affectsAll ?? false) ||
+  partsByReach.indexOf(a.part) - partsByReach.indexOf(b.part);
+
+/** Faults of the cluster before those of rackwatch, then by state, then by how many clients they affect. */
+const worstFirst = (a: DatedFinding, b: DatedFinding): number =>
+  Number(a.part === 'watching') - Number(b.part === 'watching') || rankOf(a.state) - rankOf(b.state) || byReach(a, b);

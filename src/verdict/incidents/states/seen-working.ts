@@ -1,0 +1,66 @@
+import { awaitsFirstRead, type CheckInput } from '../../../checks/check.ts';
+import type { Finding } from '../../../checks/finding.ts';
+import { faultsByName } from '../../../checks/index.ts';
+import { hasKnownState, isRunning, viewCluster } from '../../../model/cluster-view.ts';
+import { instancesByName } from '../../../model/index-of-instances.ts';
+import { type Thing, thingOf } from '../../../model/things.ts';
+import { bmcFacts } from '../../../sources/bmc/facts.ts';
+import type { Availability } from './availability.ts';
+import { kindsOfRouter, kindsOfSwitch, readServer } from './readings.ts';
+import type { States } from './states.ts';
+
+interface Judged {
+  readonly availability: readonly Availability[];
+  readonly states: States;
+}
+
+/**
+ * Whether current data show the thing of a fault in operation. A finding also disappears if its thing is stopped,
+ * deleted or no longer monitored, and none of that is a recovery.
+ */
+export function isSeenWorking(
+  { check, subject }: Pick<Finding, 'subject'> & { readonly check: string },
+  input: CheckInput,
+  { availability, states }: Judged,
+): boolean {
+  const { facts, hasSeen, targets } = input;
+  if (targets.some(awaitsFirstRead)) return false;
+  const [first = '', second = '', third = '', fourth = ''] = subject.keys;
+  switch (subject.kind) {
+    case 'instance':
+    case 'nic': {
+      const instance = instancesByName(facts).get(`${first}/${second}`);
+      const isCurrent = instance && !states.isUnread(thingOf('instance', first, second));
+      return isCurrent === true && hasKnownState(instance, viewCluster(facts)) && isRunning(instance);
+    }
+    case 'probe':
+      return availability.some(({ condition, kind, name }) => kind === 'probe' && name === first && condition === 'up');
+    case 'server':
+      return readServer(facts, first).look === 'ok';
+    case 'target':
+    case 'collector':
+      // The probes also have a finding about the network of rackwatch, which is not one of their targets.
+      return targets.some(
+        ({ source, target, up }) => up && source === first && (target === second || source === 'probes'),
+      );
+    case 'missing':
+      return hasSeen({ source: first, target: second, kind: third, name: fourth });
+    default:
+      return isRead(check, subject, input) && states.of(subject) !== 'off';
+  }
+}
+
+/** These rule files have alerts about several sources. Each other file has the name of its source. */
+const sharedFiles: readonly string[] = ['hosts', 'insights', 'lxd', 'rackwatch'];
+
+/** The first key of such a thing names its router, switch or BMC. */
+const kindsOfDevices = new Set([...kindsOfRouter, ...kindsOfSwitch, 'sensor', 'sensors', 'part']);
+
+function isRead(check: string, { keys: [owner], kind }: Thing, { facts, targets }: CheckInput): boolean {
+  const file = faultsByName.get(check)?.alert.file ?? 'rackwatch';
+  if (file === 'rackwatch') return true;
+  const answering = targets.filter(({ source, up }) => up && (source === file || sharedFiles.includes(file)));
+  if (sharedFiles.includes(file) || !kindsOfDevices.has(kind)) return answering.length > 0;
+  if (file === 'bmc') return facts.of(bmcFacts).some((bmc) => bmc.up && (bmc.facts.member || bmc.target) === owner);
+  return answering.some(({ target }) => target === owner);
+}
