@@ -19,7 +19,7 @@ import { freshSources } from './preflight/coverage.ts';
 import type { Preflight } from './preflight/preflight.ts';
 import { Scraper, SELF_SOURCE } from './telemetry/scraper.ts';
 import type { ProcessErrors } from './telemetry/self-metrics.ts';
-import { Assessment } from './verdict/evaluator.ts';
+import { Evaluator } from './verdict/evaluator.ts';
 import type { Verdict } from './verdict/incidents/verdict.ts';
 import { assessmentSettingsOf } from './verdict/settings.ts';
 import { UpdateSchedule } from './verdict/update-schedule.ts';
@@ -40,7 +40,7 @@ export interface AppOptions extends ReloadOptions {
 /** Time reserved within the scrape timeout for rendering and sending the response. */
 const RESPONSE_RESERVE_MS = 500;
 
-/** The application without HTTP and CLI. It connects the targets of the current configuration with their assessment. */
+/** The application without HTTP and CLI. It connects the targets of the current configuration with the evaluator. */
 export class App {
   readonly demo: DemoControls | undefined;
   readonly log: Logger;
@@ -52,7 +52,7 @@ export class App {
   #wallOffset: number;
   #pool: TargetPool;
   #oldPoolsClosed: Promise<unknown> = Promise.resolve();
-  readonly #assessment: Assessment;
+  readonly #evaluator: Evaluator;
   readonly #updates: UpdateSchedule;
   readonly #scraper: Scraper;
 
@@ -67,17 +67,17 @@ export class App {
       () => this.#config,
       this.#clock,
       this.log,
-      () => this.#assessment.memoryOf(SELF_SOURCE, ''),
+      () => this.#evaluator.memoryOf(SELF_SOURCE, ''),
       options.compareFiles,
     );
     this.#reloader = new Reloader(options, this.#clock, (config) => this.#apply(config));
     const { writesStateFile = false, log } = options;
     const settings = assessmentSettingsOf(options.config, options, this.delivery);
-    this.#assessment = new Assessment(settings, { log, writesStateFile, clock: this.#clock });
+    this.#evaluator = new Evaluator(settings, { log, writesStateFile, clock: this.#clock });
     this.#pool = this.#openPool(options.config);
     this.#updates = new UpdateSchedule(this.#clock, () => this.#update());
     this.#scraper = new Scraper({
-      assessment: this.#assessment,
+      evaluator: this.#evaluator,
       updates: this.#updates,
       pool: () => this.#pool,
       now: () => this.#now(),
@@ -133,17 +133,17 @@ export class App {
     this.#updates.run(() => this.#update());
   }
 
-  /** The time of an assessment. After a step of the wall clock, it first moves the start of every running delay. */
+  /** The time of an evaluation. After a step of the wall clock, it first moves the start of every running delay. */
   #now(): WallMs {
     const stepMs = wallOffset(this.#clock) - this.#wallOffset;
     this.#wallOffset += stepMs;
-    if (stepMs !== 0) this.#assessment.followClock(stepMs);
+    if (stepMs !== 0) this.#evaluator.followClock(stepMs);
     return this.#clock.now();
   }
 
   #update(): void {
     try {
-      this.#assessment.update(this.#pool.views(), this.#now());
+      this.#evaluator.update(this.#pool.views(), this.#now());
     } catch (error) {
       this.log.error({ reason: describeError(error) }, 'cannot evaluate the targets');
     }
@@ -185,12 +185,12 @@ export class App {
 
   /** The verdict on the latest results. Changes no state. */
   verdict(): Verdict {
-    return this.#assessment.verdict(this.#pool.views(), this.#now());
+    return this.#evaluator.verdict(this.#pool.views(), this.#now());
   }
 
   /** Whether the latest results allow a reboot of the member. @throws SourceError if there is no such member */
   preflight(member: string): Preflight {
-    return this.#assessment.preflight(this.#pool.views(), this.#now(), member);
+    return this.#evaluator.preflight(this.#pool.views(), this.#now(), member);
   }
 
   /** Like `preflight`, but confirms a yes with data that are collected after this call. */
@@ -198,7 +198,7 @@ export class App {
     const preliminary = this.preflight(member);
     if (preliminary.answer !== 'yes') return preliminary;
     const { failures, views } = await read();
-    return this.#assessment.preflight(views, this.#now(), member, failures);
+    return this.#evaluator.preflight(views, this.#now(), member, failures);
   }
 
   /** Reads the sources that a preflight needs, regardless of `min_age`. */
@@ -215,19 +215,19 @@ export class App {
   }
 
   /** What the pages show: the last result, and the past. */
-  get assessment(): Pick<
-    Assessment,
+  get evaluator(): Pick<
+    Evaluator,
     'alerts' | 'records' | 'weeklyReport' | 'rebootAnswers' | 'failureImpact' | 'serverMembers' | 'nameOfFault'
   > {
-    return this.#assessment;
+    return this.#evaluator;
   }
 
   failureImpact(): FailureImpact {
-    return this.#assessment.failureImpact({ facts: this.facts(), nowMs: this.#now() });
+    return this.#evaluator.failureImpact({ facts: this.facts(), nowMs: this.#now() });
   }
 
   deriveInsights(): Promise<readonly InsightResult[]> {
-    return this.#assessment.deriveInsights(this.#assessment.preview(this.#pool.views(), this.#now()));
+    return this.#evaluator.deriveInsights(this.#evaluator.preview(this.#pool.views(), this.#now()));
   }
 
   /** Whether every configured target has been read at least once. If not, reads the targets and checks again. */
@@ -252,7 +252,7 @@ export class App {
     for (const key of keysOfStart)
       if (config[key] !== this.#config[key]) this.log.warn(`the new ${key} takes effect at the next start`);
     this.#config = config;
-    this.#assessment.configure(assessmentSettingsOf(config, this.#options, this.delivery));
+    this.#evaluator.configure(assessmentSettingsOf(config, this.#options, this.delivery));
     this.log.level = config.log.level;
     this.#oldPoolsClosed = Promise.all([this.#oldPoolsClosed, oldPool.retire(this.#pool)]);
     return this.#oldPoolsClosed;
@@ -261,7 +261,7 @@ export class App {
   async close(): Promise<void> {
     // Closing the sources fails their running cycles, which must not be stored as faults.
     this.#updates.close();
-    await Promise.all([this.#pool.close(), this.#oldPoolsClosed, this.#assessment.close()]);
+    await Promise.all([this.#pool.close(), this.#oldPoolsClosed, this.#evaluator.close()]);
   }
 
   #openPool(config: Config, previous?: TargetPool): TargetPool {
@@ -271,9 +271,9 @@ export class App {
       log,
       clock: this.#clock,
       watchCpu: this.#options.watchCpu,
-      memoryOf: this.#assessment.memoryOf,
+      memoryOf: this.#evaluator.memoryOf,
       derive: (views, earlier) =>
-        deriveForSources(this.#assessment.factsOf(views, this.#clock.now()), earlier, this.#assessment.remembered),
+        deriveForSources(this.#evaluator.factsOf(views, this.#clock.now()), earlier, this.#evaluator.remembered),
     };
     return new TargetPool(configuredSources(config, this.#options.sources), options, previous);
   }

@@ -204,7 +204,7 @@ describe('layers', () => {
   });
 });
 
-/** Each entry is a special case in the life of a finding. Use `lacksInput`, `settles` or a counter instead of adding one. */
+/** Each entry is a special case in the life of a finding. Use `lacksInput`, `delays` or a counter instead of adding one. */
 describe('what may only shrink', () => {
   test('the files of checks that read the previous findings', () => {
     const readers = sources.filter((file) => layerOf(file) === 'checks' && read(file).includes('previousFindings'));

@@ -85,8 +85,8 @@ const canExplain = (cause: Finding, finding: Finding): boolean =>
     isSeenByPeer(cause, finding));
 
 /** If its peers have lost a silent router too, the router is down, and not just unreadable. */
-const isSeenByPeer = ({ check, isPending }: Finding, effect: Finding): boolean =>
-  check === 'FrrRouterSilent' && !isPending && effect.check === 'BgpSessionDown';
+const isSeenByPeer = ({ check, awaitsFirstRead }: Finding, effect: Finding): boolean =>
+  check === 'FrrRouterSilent' && !awaitsFirstRead && effect.check === 'BgpSessionDown';
 
 /** The finding, its cause, and so on. Only the finding itself if the chain leads back to it. */
 export function chainOfCauses<F>(finding: F, directCauses: ReadonlyMap<F, F>): readonly F[] {

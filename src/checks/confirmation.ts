@@ -1,11 +1,11 @@
 import { merge } from '../engine/merge.ts';
 import { chainOfCauses, findDirectCauses } from './causes.ts';
 import type { CheckInput } from './check.ts';
-import type { Settling } from './delay-rules.ts';
+import type { DelayRule } from './delay-rules.ts';
 import type { DatedFinding, Finding, Wait } from './finding.ts';
 import { findingKey, lacksCollector } from './finding.ts';
 
-/* The one place that delays findings. The field `settles` of their definitions says when, and for how long. */
+/* The one place that delays findings. The field `delays` of their definitions says when, and for how long. */
 
 export interface Past {
   readonly input: CheckInput;
@@ -17,7 +17,7 @@ export interface Past {
 export const pastOf = (input: CheckInput): Past => ({
   input,
   previous: new Map(input.previousFindings?.map((finding) => [finding.key, finding])),
-  isComplete: input.previousFindings?.every(({ isPending }) => !isPending) ?? false,
+  isComplete: input.previousFindings?.every(({ awaitsFirstRead }) => !awaitsFirstRead) ?? false,
 });
 
 /**
@@ -27,10 +27,10 @@ export const pastOf = (input: CheckInput): Past => ({
 export function beginWait(
   finding: Finding,
   past: Past,
-  settles: readonly Settling[] = [],
+  delays: readonly DelayRule[] = [],
   readAtMs: number = past.input.nowMs,
 ): Finding {
-  if (settles.length === 0 || !mayWait(finding, past) || lacksCollector(finding)) return finding;
+  if (delays.length === 0 || !mayWait(finding, past) || lacksCollector(finding)) return finding;
   const { nowMs } = past.input;
   const { sinceMs = nowMs, wait: previous } = past.previous.get(findingKey(finding)) ?? {};
   const circumstances = merge(past.input, {
@@ -39,7 +39,7 @@ export function beginWait(
     hasPast: past.isComplete || previous?.includesEffects === true,
     isFirstVerdict: !past.input.previousFindings,
   });
-  const wait = settles
+  const wait = delays
     .flatMap((settling) => settling(finding, circumstances) ?? [])
     .filter(({ isForChange }) => isForChange || !finding.isCertain)
     .find(({ afterMs, ageSeconds = 0 }) => Math.min(readAtMs, nowMs - 1000 * ageSeconds) - sinceMs < afterMs);

@@ -1,7 +1,7 @@
 import type { FactsOf, FactsView } from '../engine/insight.ts';
 import { timing } from '../model/timing.ts';
 import type { WatchedTarget } from './check.ts';
-import type { Settling } from './delay-rules.ts';
+import type { DelayRule } from './delay-rules.ts';
 import type { Finding } from './finding.ts';
 import { targetsOf } from './missing-input.ts';
 
@@ -17,7 +17,7 @@ export const bothFrom = (...side: Side): readonly Side[] => [side, side];
  * @param sidesOf returns fewer than two sides if the finding is not a conflict
  */
 export const ifTwoSidesRepeat =
-  (sidesOf: (finding: Finding, facts: FactsView) => readonly Side[]): Settling =>
+  (sidesOf: (finding: Finding, facts: FactsView) => readonly Side[]): DelayRule =>
   (finding, input) => {
     // The first read has no outdated answers, and commands such as `doctor` don't make a second one.
     if (input.isFirstVerdict || input.targets.every(hasOnlyFirstAnswer)) return undefined;

@@ -2,7 +2,7 @@ import type { FaultName } from '../engine/fault-names.ts';
 import type { InputName } from '../model/not-verified/item.ts';
 import type { Applies } from './applies.ts';
 import type { Check, CheckInput } from './check.ts';
-import type { Settling } from './delay-rules.ts';
+import type { DelayRule } from './delay-rules.ts';
 import { type DatedFinding, type Finding, type Labels, labelSetsOf } from './finding.ts';
 import type { Limit } from './template.ts';
 import { type Comment, cluster, type Text, template } from './template.ts';
@@ -45,7 +45,7 @@ export interface FaultDefinition {
   /** Further thresholds, which `limits:` sets as `NAME.KEY`. */
   readonly otherLimits?: Readonly<Record<string, Limit>>;
   /** The reasons for which a finding first waits for its confirmation (settling.ts). */
-  readonly settles?: readonly Settling[];
+  readonly delays?: readonly DelayRule[];
   /** Lesser faults of the same thing. This one is their cause, and an acceptance of this one covers them. */
   readonly explains?: FaultName | readonly FaultName[];
   /** Its findings stay for a fixed time after an event, so they don't show that their cause is still there. */

@@ -21,30 +21,30 @@ interface Circumstances extends CheckInput {
 }
 
 /** A reason for which a fault may pass by itself. Returns undefined if it does not apply to the finding. */
-export interface Settling {
+export interface DelayRule {
   (finding: Finding, circumstances: Circumstances): Wait | undefined;
   /** The longest wait, or the limit that has it. It documents the delay of the alert. */
   readonly maxSeconds?: number | Limit;
 }
 
-export const waitsAtMost = (maxSeconds: number | Limit, settling: Settling): Settling =>
-  Object.assign(settling, { maxSeconds });
+export const waitsAtMost = (maxSeconds: number | Limit, rule: DelayRule): DelayRule =>
+  Object.assign(rule, { maxSeconds });
 
 /** For a condition that is normal for a while. @param seconds or the limit that has them */
-export const ifItLasts = (seconds: number | Limit, state: Wait['state'] = 'info'): Settling =>
+export const ifItLasts = (seconds: number | Limit, state: Wait['state'] = 'info'): DelayRule =>
   waitsAtMost(seconds, (_, { limits }) => ({
     afterMs: 1000 * (typeof seconds === 'number' ? seconds : limits.of(seconds)),
     state,
   }));
 
 /** For a step of ordinary work, which also follows each failure. */
-export const ifItIsStuck = (seconds: number): Settling =>
+export const ifItIsStuck = (seconds: number): DelayRule =>
   waitsAtMost(seconds, (_, { hasPast }) =>
     hasPast ? { afterMs: 1000 * seconds, state: 'info', includesEffects: true } : undefined,
   );
 
 /** A finding that rests on a `timeout` is `unknown` until a later read finds it again. */
-export const ifItRepeats: Settling = ({ timeout }) =>
+export const ifItRepeats: DelayRule = ({ timeout }) =>
   timeout && { afterMs: timing.finding.nextRead, ageSeconds: timeout.ageSeconds ?? 0, state: 'unknown' };
 
 /** OVN shows the deletion of a network or a forward before LXD reports it. */
@@ -64,7 +64,7 @@ const isListPending = ({ isBeingRead, target, up }: WatchedTarget): boolean =>
 /**
  * For a check that compares layers, or sees intermediate states while something is created, stopped, moved or deleted.
  */
-export const afterAChange: Settling = ({ oldEvidence }, { facts, hasPast, nowMs, previous, targets }) => {
+export const afterAChange: DelayRule = ({ oldEvidence }, { facts, hasPast, nowMs, previous, targets }) => {
   const { ageSeconds, isRunning, lastChangeAtMs } = observeWork(facts);
   const isWorking = isRunning || nowMs - 1000 * ageSeconds - lastChangeAtMs < timing.finding.afterChange;
   // Old facts of one layer may be from before a change.
@@ -75,6 +75,6 @@ export const afterAChange: Settling = ({ oldEvidence }, { facts, hasPast, nowMs,
 
 /** Limits a reason to some of the things of a check. */
 export const onlyFor =
-  (applies: (keys: Thing['keys']) => boolean, settling: Settling): Settling =>
+  (applies: (keys: Thing['keys']) => boolean, rule: DelayRule): DelayRule =>
   (finding, circumstances) =>
-    applies(finding.subject.keys) ? settling(finding, circumstances) : undefined;
+    applies(finding.subject.keys) ? rule(finding, circumstances) : undefined;

@@ -52,7 +52,7 @@ const mayBeKept = (old: Finding): boolean => !lacksCollector(old) && !old.wait?.
 
 /** A fault that is taken to go on is confirmed in time. After a failed read, it waits for the next good one. */
 const waitOn = (finding: Finding, missing: MissingInput | undefined, { definition, past }: Run): Finding =>
-  missing === 'awaited' && finding.isUnconfirmed ? beginWait(asConfirmed(finding), past, definition.settles) : finding;
+  missing === 'awaited' && finding.isUnconfirmed ? beginWait(asConfirmed(finding), past, definition.delays) : finding;
 
 function findOldEvidence(old: DatedFinding, missing: MissingInput | undefined, run: Run): OldEvidence | undefined {
   const { nowMs, targets } = run.context;

@@ -102,7 +102,7 @@ export interface Fault {
   /** Clients notice this fault. Once it is confirmed, its `possibleCauses` only wait for a change. */
   readonly confirmsCauses?: boolean;
   /** True if the finding only means that the target has not been read yet. */
-  readonly isPending?: boolean;
+  readonly awaitsFirstRead?: boolean;
   /** Start of the fault as the system reports it, in milliseconds since the epoch. */
   readonly sinceMs?: number;
   /** Set if the last reads have neither shown the fault nor its end (evidence.ts). */

@@ -196,7 +196,7 @@ export function findFaults(input: CheckInput, evidence?: Evidence): readonly Fin
   const context = merge(input, { check: '', findings });
   const previousByCheck = groupBy(input.previousFindings ?? [], ({ check }) => check);
   for (const definition of faults) {
-    const { check, name, settles } = definition;
+    const { check, name, delays } = definition;
     if (!check) continue;
     const own = { ...context, check: name };
     const supersededBy = worseFaults.get(name);
@@ -204,7 +204,7 @@ export function findFaults(input: CheckInput, evidence?: Evidence): readonly Fin
       const named = withCommand(isProjectOmitted ? withShortNames(fault) : fault, definition, input);
       const finding = supersededBy ? { ...named, supersededBy } : named;
       const oldEvidence = needsEvidence(finding) && !finding.oldEvidence ? evidence?.ofFound(finding) : undefined;
-      return beginWait(oldEvidence ? { ...finding, oldEvidence } : finding, past, settles, oldEvidence?.readAtMs);
+      return beginWait(oldEvidence ? { ...finding, oldEvidence } : finding, past, delays, oldEvidence?.readAtMs);
     });
     const previous = previousByCheck.get(name);
     const all = previous ? keepUnrefuted(found, previous, { definition, context: own, evidence, past }) : found;

@@ -43,7 +43,7 @@ export async function demo(options: CliOptions): Promise<number> {
       writesStateFile: true,
     });
     await readTwice(app, clock);
-    simulatePast(rack.state, app.assessment.records, app.facts(), stateFile);
+    simulatePast(rack.state, app.evaluator.records, app.facts(), stateFile);
     app.update();
     const server = await listenOn(app, listen === undefined ? config.listen : parseListen(listen), config);
     // Install the signal handlers first: a script may send SIGTERM as soon as it reads the printed address.
@@ -105,7 +105,7 @@ async function readTwice(app: App, clock: ReturnType<typeof createLateClock>): P
       if (clock.monotonic() - startedAt > MAX_READ_MS) break;
       await (attempt % 20 === 0 ? app.read(app.deadline(MAX_READ_MS)) : setTimeout(50));
     }
-    app.assessment.records.usage.record(app.views(), clock.now());
+    app.evaluator.records.usage.record(app.views(), clock.now());
   };
   await read();
   clock.catchUp();

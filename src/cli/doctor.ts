@@ -41,7 +41,7 @@ export async function doctor({
     const ofSelected = fullReport.not_verified.filter(({ source }) => sourceNames.includes(source));
     const report =
       sourceNames.length > 0 ? { ...fullReport, not_configured: [], not_verified: ofSelected } : fullReport;
-    const input = app.assessment.records.latest?.input;
+    const input = app.evaluator.records.latest?.input;
     const text = json
       ? `${JSON.stringify(report, null, 2)}\n`
       : renderReport(report, {

@@ -62,7 +62,7 @@ export async function serve({ config: file = '', listen, source: sourceNames = [
   reloadOnSighup(app);
   const stopping = new AbortController();
   if (sourceNames.length === 0)
-    void new ReportSender(app, (week) => weeklyDigest(app.assessment.records, week)).run(stopping.signal);
+    void new ReportSender(app, (week) => weeklyDigest(app.evaluator.records, week)).run(stopping.signal);
   else if (wantsWeeklyReport(config.notify)) log.warn('serve --source sends no weekly report');
   await waitForStopSignal();
   stopping.abort();

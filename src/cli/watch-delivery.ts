@@ -9,7 +9,7 @@ import { describeError } from '../engine/errors.ts';
 import { durationMsOf } from '../engine/units.ts';
 import { formatEndReason } from '../telemetry/end-reason.ts';
 import { formatLocalTime } from '../telemetry/local-time.ts';
-import type { Ending } from '../verdict/end-reasons.ts';
+import type { EndReason } from '../verdict/end-reasons.ts';
 import { findingsOf } from '../verdict/incidents/verdict.ts';
 import { ownLabel } from './configure/additions.ts';
 import { describeSite, type Site } from './configure/site.ts';
@@ -83,7 +83,7 @@ export class ScrapeWarning {
     this.#hasTakenOver = true;
   }
 
-  #explainEnd(): Ending | undefined {
+  #explainEnd(): EndReason | undefined {
     if (this.#app.delivery.state?.scrapes === 'works') return { reason: 'repaired' };
     const untilMs = findingsOf(this.#app.verdict()).find(isAboutScrapes)?.acceptedUntilMs;
     return untilMs === undefined ? undefined : { reason: 'accepted', untilMs };

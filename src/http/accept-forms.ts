@@ -20,10 +20,10 @@ const hasEnded: FormRefusal = {
   remedy: 'The page was out of date. The overview shows the current faults and acceptances.',
 };
 
-function listFindings({ assessment }: App, form: URLSearchParams): readonly DatedFinding[] {
-  const { verdict = { parts: [] } } = assessment.records.latest ?? {};
+function listFindings({ evaluator }: App, form: URLSearchParams): readonly DatedFinding[] {
+  const { verdict = { parts: [] } } = evaluator.records.latest ?? {};
   const keys = new Set(form.getAll('finding'));
-  return findingsOf(verdict).filter(({ isPending, key }) => keys.has(key) && !isPending);
+  return findingsOf(verdict).filter(({ awaitsFirstRead, key }) => keys.has(key) && !awaitsFirstRead);
 }
 
 /** The causes, because the effects of a dead server would hide its name. */
@@ -60,19 +60,19 @@ function readRevocation(app: App, form: URLSearchParams): Change | FormRefusal {
   const findings = listFindings(app, form);
   const keys = new Set(form.getAll('finding'));
   for (const { key } of findings) keys.delete(key);
-  const dormant = app.assessment.records.latest?.verdict.acceptances?.filter((one) => keys.has(findingKey(one))) ?? [];
+  const dormant = app.evaluator.records.latest?.verdict.acceptances?.filter((one) => keys.has(findingKey(one))) ?? [];
   const all: readonly FindingId[] = [...findings, ...dormant];
   if (all.length === 0) return hasEnded;
   return (stateFile) => {
     appendAcceptances(stateFile, all.map(revoked));
     for (const { check, thing } of all) app.log.info({ check, thing }, 'acceptance ended on the page');
-    const names = nameFaults(findings) || enumerate(dormant.map((one) => app.assessment.nameOfFault(one) ?? one.thing));
+    const names = nameFaults(findings) || enumerate(dormant.map((one) => app.evaluator.nameOfFault(one) ?? one.thing));
     return { text: `Ended the acceptance for ${names}`, note: 'This fault can notify you again.' };
   };
 }
 
-function readWork({ assessment, log }: App, form: URLSearchParams): Change | FormRefusal {
-  const { lastKnown, latest } = assessment.records;
+function readWork({ evaluator, log }: App, form: URLSearchParams): Change | FormRefusal {
+  const { lastKnown, latest } = evaluator.records;
   const known = latest ? [...listScopes(latest.input.facts, lastKnown), ...(latest.verdict.plannedWork ?? [])] : [];
   const scope = [EVERYTHING, ...known].find(({ thing }) => thing === form.get('planned'));
   const remedy = 'It may have been deleted or renamed. Open its current page, and try again.';

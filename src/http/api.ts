@@ -83,12 +83,12 @@ export function verdictRoute(server: FastifyInstance, app: App): void {
 /** `GET /api/events`: what the systems have reported in words, the newest first. */
 export function eventsRoute(server: FastifyInstance, app: App): void {
   server.get('/api/events', async (_request, reply) =>
-    reply.header('cache-control', 'no-store').send(toEventsResponse(app.assessment.records.latest)),
+    reply.header('cache-control', 'no-store').send(toEventsResponse(app.evaluator.records.latest)),
   );
 }
 
 /** `GET /api/report[?week=2026-W52]`: the content of the page Week. */
-export function reportRoute(server: FastifyInstance, { assessment: { records } }: App): void {
+export function reportRoute(server: FastifyInstance, { evaluator: { records } }: App): void {
   server.get<{ Querystring: { week?: unknown } }>('/api/report', async ({ query }, reply) => {
     const { latest } = records;
     if (!latest) return reply.code(503).send('the cluster has not been read yet\n');

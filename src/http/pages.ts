@@ -28,9 +28,9 @@ const contentSecurityPolicy = [
 /** In a large cluster, a page is shown without the answers, and gets them with its next update. */
 const MAX_WAIT_FOR_REBOOTS_MS = 500;
 
-async function rebootAnswers({ assessment }: App): Promise<Visit['reboots']> {
-  const { latest } = assessment.records;
-  return latest && waitAtMost(assessment.rebootAnswers.matching(latest), MAX_WAIT_FOR_REBOOTS_MS);
+async function rebootAnswers({ evaluator }: App): Promise<Visit['reboots']> {
+  const { latest } = evaluator.records;
+  return latest && waitAtMost(evaluator.rebootAnswers.matching(latest), MAX_WAIT_FOR_REBOOTS_MS);
 }
 
 /** After this time, a page is shown with a note in place of the values, and gets them with its next update. */
@@ -41,7 +41,7 @@ async function renderWithArchive(visit: () => Visit, view: View): Promise<Render
   const render = () => inTurn(() => renderPage(visit(), view));
   const first = await render();
   const current = visit();
-  const read = current.app.assessment.records.archive?.values.pendingRead(rangeOf(current));
+  const read = current.app.evaluator.records.archive?.values.pendingRead(rangeOf(current));
   if (!read) return first;
   await waitAtMost(read, MAX_WAIT_FOR_ARCHIVE_MS);
   return render();
@@ -80,7 +80,7 @@ export function pageRoutes(server: FastifyInstance, app: App, requiresLogin: () 
   server.get('/runbooks', (_request, reply) => reply.redirect('runbooks/README'));
   assetRoute(server);
   liveRoute(server, app.log, {
-    version: () => `${app.assessment.records.latest?.input.nowMs ?? 0} ${app.demo?.latestRun?.log.length ?? ''}`,
+    version: () => `${app.evaluator.records.latest?.input.nowMs ?? 0} ${app.demo?.latestRun?.log.length ?? ''}`,
     render: async () => renderLive(visitOf({ url: '/', params: {} }, await rebootAnswers(app)), views['/']),
   });
 }

@@ -113,7 +113,10 @@ const rankOf = ({ isUnknown, when }: Reason): number => (isUnknown ? 2 : 0) + (w
 /** The faults that no other fault explains, including accepted ones. */
 const listFaults = (findings: readonly DatedFinding[]): readonly Note[] =>
   findings
-    .filter(({ cause, isPending, isUnconfirmed, state }) => !cause && !isPending && (state !== 'info' || isUnconfirmed))
+    .filter(
+      ({ cause, awaitsFirstRead, isUnconfirmed, state }) =>
+        !cause && !awaitsFirstRead && (state !== 'info' || isUnconfirmed),
+    )
     .toSorted(causesFirst)
     .map(({ check, text, thing }) => ({ text, check, thing }));
 

@@ -82,7 +82,7 @@ export function weeklyDigest(records: Records, week: Week): Digest | undefined {
   const { archive, latest } = records;
   const firstMs = archive?.fromMs;
   const isReading = latest?.findings.some(
-    ({ isPending, sinceMs }) => isPending && latest.input.nowMs - sinceMs < MAX_WAIT_MS,
+    ({ awaitsFirstRead, sinceMs }) => awaitsFirstRead && latest.input.nowMs - sinceMs < MAX_WAIT_MS,
   );
   if (!latest || isReading || firstMs === undefined || firstMs >= week.toMs) return undefined;
   const report = reportOf(records, latest, week);

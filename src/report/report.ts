@@ -129,7 +129,7 @@ function readPresent({ archive, usage }: Sources, result: LatestResult) {
     probeTitles: listProbeTitles(result.input),
     hasLoneProject: hasLoneProject(result.input),
     todo: listTasks(result, { outlooks, certificates }),
-    mayHaveMoreTodo: result.findings.some(({ isPending, isUnconfirmed }) => isPending || isUnconfirmed),
+    mayHaveMoreTodo: result.findings.some(({ awaitsFirstRead, isUnconfirmed }) => awaitsFirstRead || isUnconfirmed),
     unreadLayers: describeUnreadLayers(result.input.layers),
     filling: outlooks.filter(({ forecast }) => forecast),
     notFilling: { steady: others.length - tooNew, tooNew },

@@ -1,7 +1,7 @@
-import type { Ending } from '../verdict/end-reasons.ts';
+import type { EndReason } from '../verdict/end-reasons.ts';
 import { formatLocalTime } from './local-time.ts';
 
-const phrases: Readonly<Record<Ending['reason'], string>> = {
+const phrases: Readonly<Record<EndReason['reason'], string>> = {
   repaired: 'repaired',
   quiet: 'no further events',
   accepted: 'accepted',
@@ -9,7 +9,7 @@ const phrases: Readonly<Record<Ending['reason'], string>> = {
 };
 
 /** `repaired`, or `accepted until 2027-01-02 08:00 +0100`. alerts/templates/page.tmpl parses this. */
-export function formatEndReason(ending: Ending | undefined): string {
+export function formatEndReason(ending: EndReason | undefined): string {
   if (!ending) return '';
   const { reason, untilMs } = ending;
   return untilMs === undefined ? phrases[reason] : `${phrases[reason]} until ${formatLocalTime(untilMs)}`;

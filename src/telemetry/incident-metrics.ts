@@ -23,7 +23,7 @@ function stateOf({ acceptedUntilMs, isMaintenance, state }: Incident): string {
 
 export function emitIncidents(emit: Emit, { acceptedOutages, groups }: Verdict): void {
   for (const [index, card] of [...groups, ...acceptedOutages].entries()) {
-    const findings = card.findings.filter(({ isPending }) => !isPending);
+    const findings = card.findings.filter(({ awaitsFirstRead }) => !awaitsFirstRead);
     if (findings.length === 0) continue;
     const incident = `${card.cause.check} ${card.cause.thing}`;
     const labels = { incident, state: stateOf(card), title: stableTitleOf(card) };

@@ -7,7 +7,7 @@ import type { TargetFilter, TargetPool } from '../engine/target-pool.ts';
 import { expose } from '../engine/text/exposition.ts';
 import type { Families } from '../engine/text/family-text.ts';
 import { SampleBuffer } from '../engine/text/sample-buffer.ts';
-import type { Assessment } from '../verdict/evaluator.ts';
+import type { Evaluator } from '../verdict/evaluator.ts';
 import type { Evaluation } from '../verdict/records.ts';
 import type { UpdateSchedule } from '../verdict/update-schedule.ts';
 import { createProcessRegistry } from './process-metrics.ts';
@@ -28,7 +28,7 @@ type SelfMetrics = Parameters<typeof renderSelfMetrics>[0];
 type Scrape = Omit<SelfMetrics, 'conclusions' | 'insights'>;
 
 interface ScraperOptions {
-  readonly assessment: Assessment;
+  readonly evaluator: Evaluator;
   readonly updates: UpdateSchedule;
   /** A reload replaces the pool, even during a scrape. */
   pool(): TargetPool;
@@ -71,20 +71,20 @@ export class Scraper {
   }
 
   #renderPart(views: readonly TargetView[], filter: TargetFilter): Promise<Buffer[]> {
-    const { assessment, describeProcess, now, pool, updates } = this.#options;
+    const { evaluator, describeProcess, now, pool, updates } = this.#options;
     updates.soon();
     const nowMs = now();
     const scraped = [...new Set([...filter.sources, ...views.map(({ source }) => source)])];
-    const alerts = assessment.alerts.report(pool().sources, scraped);
+    const alerts = evaluator.alerts.report(pool().sources, scraped);
     return this.#render({ ...describeProcess(), views, alerts, nowMs });
   }
 
   async #renderWithSelf(views: readonly TargetView[]): Promise<Buffer[]> {
-    const { assessment, describeProcess, now, pool, updates } = this.#options;
+    const { evaluator, describeProcess, now, pool, updates } = this.#options;
     const allViews = pool().views();
     const nowMs = now();
-    const evaluation = updates.run(() => assessment.update(allViews, nowMs));
-    const alerts = assessment.alerts.report(pool().sources, undefined);
+    const evaluation = updates.run(() => evaluator.update(allViews, nowMs));
+    const alerts = evaluator.alerts.report(pool().sources, undefined);
     const chunks = await this.#render({ ...describeProcess(), views, alerts, nowMs }, evaluation);
     return [...chunks, Buffer.from(await this.#renderProcess())];
   }
@@ -102,14 +102,14 @@ export class Scraper {
 
   /** Without an evaluation, the text has neither the verdict nor the insights. */
   async #render(scrape: Scrape, evaluation?: Evaluation): Promise<Buffer[]> {
-    const { assessment } = this.#options;
+    const { evaluator } = this.#options;
     const conclusions = evaluation && {
       verdict: evaluation.verdict,
       ownCertificates: evaluation.input.ownCertificates,
-      rebootReadiness: await assessment.rebootAnswers.recent(evaluation),
-      emitExpectations: (emit: Emit) => assessment.emitExpectations(emit),
+      rebootReadiness: await evaluator.rebootAnswers.recent(evaluation),
+      emitExpectations: (emit: Emit) => evaluator.emitExpectations(emit),
     };
-    const insights = evaluation ? await assessment.deriveInsights(evaluation) : [];
+    const insights = evaluation ? await evaluator.deriveInsights(evaluation) : [];
     await yieldIfNeeded();
     return this.#expose([
       renderSelfMetrics({ ...scrape, insights, conclusions }),

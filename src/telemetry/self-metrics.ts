@@ -204,7 +204,7 @@ function emitVerdict(emit: Emit, { layers, parts, plannedWork = [], state: clust
   for (const { part, state } of [{ part: 'cluster', state: clusterState }, ...parts])
     emitState(emit, metrics.verdictState, { part }, 'state', verdictStates, state);
   for (const finding of parts.flatMap(({ findings }) => findings)) {
-    if (finding.isPending) continue;
+    if (finding.awaitsFirstRead) continue;
     const { acceptedUntilMs, affects = [], cause, check, member = '', name, part, sinceMs, thing } = finding;
     const state = acceptedUntilMs === undefined ? finding.state : 'accepted';
     emit(metrics.finding, { check, part, member, thing, name, state }, 1);

@@ -34,7 +34,7 @@ export interface Confirmation {
 
 /** A request for a page. */
 export interface Visit {
-  readonly app: Pick<App, 'assessment' | 'config' | 'configFile' | 'dashboards' | 'demo' | 'views'>;
+  readonly app: Pick<App, 'evaluator' | 'config' | 'configFile' | 'dashboards' | 'demo' | 'views'>;
   /** Without the leading slash: `servers/abydos`. */
   readonly path: string;
   readonly query: URLSearchParams;
@@ -97,7 +97,7 @@ export interface Content {
 export type View = (page: Page) => Content | undefined;
 
 export function clusterOf({ app }: Pick<Visit, 'app'>): Cluster | undefined {
-  const { records } = app.assessment;
+  const { records } = app.evaluator;
   const { latest: result, usage } = records;
   if (!result) return undefined;
   const { events = [], findings, input, states, verdict } = result;
@@ -157,7 +157,7 @@ export function chosenTimeOf({ query }: Visit): number | undefined {
 
 /** Also true if no time is chosen. */
 export function reachesChosenTime(visit: Visit, range: RangeName): boolean {
-  const endMs = visit.app.assessment.records.latest?.input.nowMs ?? visit.nowMs;
+  const endMs = visit.app.evaluator.records.latest?.input.nowMs ?? visit.nowMs;
   return (chosenTimeOf(visit) ?? endMs) >= gridUntil(ranges[range], endMs).fromMs;
 }
 
@@ -168,5 +168,5 @@ export function reachesChosenTime(visit: Visit, range: RangeName): boolean {
 export function rangeOf(visit: Visit): RangeName {
   const wanted = rangeNames.find((name) => name === visit.query.get('range')) ?? 'hour';
   const range = rangeNames.slice(rangeNames.indexOf(wanted)).find((name) => reachesChosenTime(visit, name)) ?? wanted;
-  return isInMemory(range) || visit.app.assessment.records.archive ? range : 'day';
+  return isInMemory(range) || visit.app.evaluator.records.archive ? range : 'day';
 }

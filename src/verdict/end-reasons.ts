@@ -9,14 +9,14 @@ import { allFindingsOf, type Verdict } from './incidents/verdict.ts';
 export const endReasons = ['repaired', 'quiet', 'accepted', 'planned'] as const;
 
 /** Why an alert or an outage has ended. Without one, its closing message is neutral. */
-export interface Ending {
+export interface EndReason {
   readonly reason: (typeof endReasons)[number];
   /** The end of the acceptance or the planned work. */
   readonly untilMs?: number | undefined;
 }
 
 /** Compares earlier findings with the current verdict. This is the only place that calls something a repair. */
-export class Endings {
+export class EndReasons {
   readonly #input: CheckInput;
   readonly #verdict: Verdict;
   readonly #byThing: ReadonlyMap<string, readonly DatedFinding[]>;
@@ -32,9 +32,11 @@ export class Endings {
   }
 
   /** The acceptance or planned work that covers any of these faults, unless that fault has become milder. */
-  findMuting(earlier: readonly DatedFinding[]): Ending | undefined {
+  findMuting(earlier: readonly DatedFinding[]): EndReason | undefined {
     for (const old of earlier) {
-      const muted = this.#byThing.get(old.thing)?.find((one) => mutedUntilOf(one) !== undefined && continues(one, old));
+      const muted = this.#byThing
+        .get(old.thing)
+        ?.find((finding) => mutedUntilOf(finding) !== undefined && continues(finding, old));
       if (muted)
         return { reason: muted.acceptedUntilMs === undefined ? 'planned' : 'accepted', untilMs: mutedUntilOf(muted) };
     }
@@ -50,7 +52,7 @@ export class Endings {
     earlier: readonly DatedFinding[],
     needed: 'all' | 'any',
     known?: ReadonlySet<string>,
-  ): Ending | undefined {
+  ): EndReason | undefined {
     const over = earlier.filter((old) => this.#isOver(old, known));
     if (over.length === 0 || (needed === 'all' && over.length < earlier.length)) return undefined;
     return { reason: over.some(countsEvents) ? 'quiet' : 'repaired' };
@@ -59,21 +61,21 @@ export class Endings {
   #isOver(old: DatedFinding, known: ReadonlySet<string> | undefined): boolean {
     // The fault goes on under a new id.
     if (this.#formerKeys.has(old.key) && !this.#byThing.has(old.thing)) return false;
-    const mayReplace = (one: DatedFinding) => known?.has(one.key) === false && !isMilder(one, old);
+    const mayReplace = (finding: DatedFinding) => known?.has(finding.key) === false && !isMilder(finding, old);
     const current = this.#byThing.get(old.thing) ?? [];
-    if (current.some((one) => continues(one, old) || mayReplace(one))) return false;
+    if (current.some((finding) => continues(finding, old) || mayReplace(finding))) return false;
     return !this.#input.limits.isOff(old.check) && isSeenWorking(old, this.#input, this.#verdict);
   }
 }
 
-const isMilder = (one: DatedFinding, old: DatedFinding): boolean =>
-  isWorse((old.ifConfirmed ?? old).state, (one.ifConfirmed ?? one).state);
+const isMilder = (finding: DatedFinding, old: DatedFinding): boolean =>
+  isWorse((old.ifConfirmed ?? old).state, (finding.ifConfirmed ?? finding).state);
 
 /** Whether a finding about the same thing is still the old fault, or hides it. */
-function continues(one: DatedFinding, old: DatedFinding): boolean {
-  if (one.isOutOfService || one.state === 'unknown' || one.check === old.supersededBy) return true;
+function continues(finding: DatedFinding, old: DatedFinding): boolean {
+  if (finding.isOutOfService || finding.state === 'unknown' || finding.check === old.supersededBy) return true;
   // A finding can bundle several alerts, such as those of two full file systems.
-  return one.key === old.key && !isMilder(one, old) && labelSetsOf(one).length >= labelSetsOf(old).length;
+  return finding.key === old.key && !isMilder(finding, old) && labelSetsOf(finding).length >= labelSetsOf(old).length;
 }
 
 function countsEvents({ check, isEarlyWarning }: DatedFinding): boolean {

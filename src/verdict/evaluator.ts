@@ -7,7 +7,7 @@ import type { Emit } from '../engine/metric.ts';
 import { exposedTexts } from '../engine/snapshot.ts';
 import type { TargetView } from '../engine/target.ts';
 import type { InsightResult } from '../insights/run-insight.ts';
-import { lastingStore } from '../model/established/established.ts';
+import { establishedStore } from '../model/established/established.ts';
 import { withHangingStarts } from '../model/hanging-starts.ts';
 import type { FailureImpact } from '../model/next-failure/next-failure.ts';
 import { withoutRequests } from '../model/routes.ts';
@@ -15,7 +15,7 @@ import type { ServerMembers } from '../model/survival/server-members.ts';
 import type { Preflight } from '../preflight/preflight.ts';
 import { samplesOf } from '../usage/samples.ts';
 import { Alerts } from './alerts/alerts.ts';
-import { learnLasting, withLasting } from './expectations/established-store.ts';
+import { learnEstablished, withEstablished } from './expectations/established-store.ts';
 import type { KnownThings } from './expectations/expectations.ts';
 import type { Observation } from './expectations/learner.ts';
 import { memoryIn } from './expectations/reader-memory.ts';
@@ -28,21 +28,21 @@ import { allFindingsOf, computeVerdict, findingsOf, type Verdict } from './incid
 import { migrateThings, migrationTo } from './migration.ts';
 import { askPreflight, deriveFailureImpact, type InsightFacts, runInsights } from './queries.ts';
 import { RebootAnswers } from './reboot-answers.ts';
-import { listRebootSigns } from './reboots.ts';
+import { listRebootFindings } from './reboots.ts';
 import { type Evaluation, Records } from './records.ts';
-import type { AssessmentSettings } from './settings.ts';
+import type { EvaluatorSettings } from './settings.ts';
 import type { AcceptanceLines } from './silences/acceptances/files.ts';
-import { settle } from './silences/acceptances/reconcile.ts';
+import { reconcileAcceptances } from './silences/acceptances/reconcile.ts';
 import { unplanned } from './silences/planned-work/apply.ts';
 import { listScopes } from './silences/planned-work/work.ts';
-import { Continuity } from './state.ts';
+import { EvaluatorState } from './state.ts';
 import { StateFolder, type StateFolderOptions, type Stores } from './store/state-folder.ts';
 
 /**
  * Combines the facts of all targets. It runs the insights, tracks which expected things are missing, and computes the
  * verdict. Only `update` changes the state and writes files.
  */
-export class Assessment {
+export class Evaluator {
   readonly weeklyReport: StateFolder['weeklyReport'];
   readonly records: Records;
   readonly rebootAnswers: RebootAnswers;
@@ -51,16 +51,16 @@ export class Assessment {
   readonly nameOfFault = (fault: FindingId) => this.#stores.seenFaults.nameOf(fault);
   readonly memoryOf = (source: string, target: string) =>
     memoryIn(() => this.#stores.expectations.things, source, target);
-  readonly #lasting = this.memoryOf(lastingStore.source, lastingStore.target);
+  readonly #established = this.memoryOf(establishedStore.source, establishedStore.target);
   readonly #completed = new WeakMap<FactsView, FactsView>();
   readonly #folder: StateFolder;
   readonly #writesStateFile: boolean;
-  #settings: AssessmentSettings;
+  #settings: EvaluatorSettings;
   #settingMemory: SettingMemory;
   /** Undefined before the first update. */
-  #continuity: Continuity | undefined;
+  #state: EvaluatorState | undefined;
 
-  constructor(settings: AssessmentSettings, options: StateFolderOptions) {
+  constructor(settings: EvaluatorSettings, options: StateFolderOptions) {
     this.#settings = settings;
     this.#settingMemory = new SettingMemory(this.memoryOf, settings.clusterValues);
     this.#writesStateFile = options.writesStateFile;
@@ -75,11 +75,11 @@ export class Assessment {
     return this.#folder.stores;
   }
 
-  configure(settings: AssessmentSettings): void {
+  configure(settings: EvaluatorSettings): void {
     this.#settings = settings;
     this.#settingMemory = new SettingMemory(this.memoryOf, settings.clusterValues);
     this.#folder.configure(settings.expectations);
-    this.#continuity?.interrupt();
+    this.#state?.interrupt();
     this.#migrate();
   }
 
@@ -90,7 +90,7 @@ export class Assessment {
 
   /** Keeps all ages as they are after a step of the wall clock. The start times are shown and stored, so they are wall times. */
   followClock(stepMs: number): void {
-    this.#continuity?.followClock(stepMs);
+    this.#state?.followClock(stepMs);
     this.alerts.followClock(stepMs);
     this.records.followClock(stepMs);
   }
@@ -104,7 +104,7 @@ export class Assessment {
     const completed =
       this.#completed.get(facts) ??
       this.#settingMemory.withActualRoles(
-        withHangingStarts(withLasting(this.#lasting, observed, reportsUnexplained), nowMs),
+        withHangingStarts(withEstablished(this.#established, observed, reportsUnexplained), nowMs),
       );
     this.#completed.set(facts, completed);
     return completed;
@@ -122,9 +122,9 @@ export class Assessment {
     return { input, verdict: this.#judge(input, views, past).verdict };
   }
 
-  #pastAt(nowMs: number): Continuity {
+  #pastAt(nowMs: number): EvaluatorState {
     const { state_file } = this.#settings.expectations;
-    return this.#continuity ?? new Continuity(this.#stores.verdictFile.read(state_file, nowMs), nowMs);
+    return this.#state ?? new EvaluatorState(this.#stores.verdictFile.read(state_file, nowMs), nowMs);
   }
 
   /** Runs the checks after a read. Updates the expectations, the history, the previous verdict and their files. */
@@ -134,18 +134,18 @@ export class Assessment {
     const known = this.#stores.expectations.observe(this.#observation(views, nowMs));
     const input = this.#createInput(views, nowMs, { ...known, past }, errors);
     const { state_file } = this.#settings.expectations;
-    const { added, sightings, verdict } = this.#judge(input, views, past);
-    learnLasting(this.#lasting, input, verdict.plannedWork);
+    const { added, lastSeenIn, verdict } = this.#judge(input, views, past);
+    learnEstablished(this.#established, input, verdict.plannedWork);
     this.#settingMemory.learn(input.facts);
     past.recoveries.update(input, verdict);
     this.#stores.acceptances.add(state_file, added, nowMs);
     const previousFindings = past.findings;
     past.advance(
-      { verdict, sightings, counts: input.counts, unread: listUnread(views, this.#settings.profiles) },
+      { verdict, lastSeenIn, counts: input.counts, unread: listUnread(views, this.#settings.profiles) },
       views,
       nowMs,
     );
-    this.#continuity = past;
+    this.#state = past;
     this.alerts.update({ input, verdict }, past, previousFindings);
     if (this.#stores.isWriter) {
       this.#stores.plannedWork.compact(state_file, nowMs);
@@ -170,12 +170,12 @@ export class Assessment {
   }
 
   /** Computes the verdict, and the lines that it adds to the acceptances. */
-  #judge(stored: CheckInput, views: readonly TargetView[], past: Continuity) {
+  #judge(stored: CheckInput, views: readonly TargetView[], past: EvaluatorState) {
     // The input of the last result stays in memory, and must not hold the samples.
     const input = { ...stored, samples: samplesOf(views, exposedTexts) };
     const { nowMs, targets, undiscovered = [] } = input;
     const { state_file } = this.#settings.expectations;
-    const { findings: previousFindings, sightings, unread, verdict: previous } = past;
+    const { findings: previousFindings, lastSeenIn, unread, verdict: previous } = past;
     const readAcceptances = (added?: AcceptanceLines) =>
       this.#stores.acceptances.read(state_file, added, migrationTo(this.#settings.digests));
     const acceptances = readAcceptances();
@@ -187,19 +187,19 @@ export class Assessment {
         ['lxd', 'incus'].some((source) => input.hasSeen({ source, target: 'cluster', kind: 'member', name })),
       nowMs,
       profiles: this.#settings.profiles,
-      past: { atMs: previous?.atMs ?? nowMs, findings: previousFindings, sightings, unread },
+      past: { atMs: previous?.atMs ?? nowMs, findings: previousFindings, lastSeenIn, unread },
       findWith: (other) => findFaults({ ...this.#withOtherFacts(stored, other), previousFindings }),
     });
     const draft = computeVerdict(input, previous, acceptances, evidence, work);
     const findings = allFindingsOf(draft);
-    const isRebooting = listRebootSigns(findings, input).length > 0;
+    const isRebooting = listRebootFindings(findings, input).length > 0;
     const recovered = past.recoveries.complete;
     const splitThings = acceptances.size === 0 ? [] : listSplitThings(input.facts);
     const situation = { findings, previousFindings, targets, nowMs, isRebooting, recovered, splitThings };
-    const added = settle(acceptances, situation);
+    const added = reconcileAcceptances(acceptances, situation);
     const verdict =
       added.entries.length === 0 ? draft : computeVerdict(input, previous, readAcceptances(added), evidence, work);
-    return { added, verdict, sightings: evidence.sightingsOf(allFindingsOf(verdict)) };
+    return { added, verdict, lastSeenIn: evidence.lastSeenInOf(allFindingsOf(verdict)) };
   }
 
   #withOtherFacts(input: CheckInput, views: readonly TargetView[]): CheckInput {
@@ -225,7 +225,7 @@ export class Assessment {
   #createInput(
     views: readonly TargetView[],
     nowMs: number,
-    { past, ...known }: KnownThings & { readonly past: Continuity },
+    { past, ...known }: KnownThings & { readonly past: EvaluatorState },
     stateErrors = this.#folder.errors,
   ): CheckInput {
     const facts = this.factsOf(views, nowMs);
@@ -262,6 +262,6 @@ export class Assessment {
   }
 
   async close(): Promise<void> {
-    this.#folder.close(this.#continuity?.toStored());
+    this.#folder.close(this.#state?.toStored());
   }
 }

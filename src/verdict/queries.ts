@@ -1,4 +1,4 @@
-// Results that are derived from the facts on request. None of them changes the state of the assessment.
+// Results that are derived from the facts on request. None of them changes the state of the evaluator.
 import { SourceError } from '../engine/errors.ts';
 import { yieldIfNeeded } from '../engine/event-loop.ts';
 import type { HasSeen, InsightInput } from '../engine/insight.ts';
@@ -13,10 +13,10 @@ import { type Preflight, preparePreflight } from '../preflight/preflight.ts';
 import { configOf, configsOf, deriveServices } from './findings/check-input.ts';
 import { allFindingsOf } from './incidents/verdict.ts';
 import type { Evaluation } from './records.ts';
-import type { AssessmentSettings } from './settings.ts';
+import type { EvaluatorSettings } from './settings.ts';
 
 export type InsightFacts = Pick<InsightInput, 'facts' | 'nowMs'>;
-type Insights = AssessmentSettings['insights'];
+type Insights = EvaluatorSettings['insights'];
 
 /**
  * Whether a member can be rebooted. The name is not case-sensitive.

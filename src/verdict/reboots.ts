@@ -17,14 +17,14 @@ export function awaitsAutostart({ mayBeRequested, name }: DatedFinding, facts: F
 }
 
 /** The findings that show a server shutting down, being away, or starting its instances. */
-export const listRebootSigns = (
+export const listRebootFindings = (
   findings: readonly DatedFinding[],
   { facts, nowMs }: Pick<CheckInput, 'facts' | 'nowMs'>,
 ): readonly DatedFinding[] =>
   findings.filter(
-    (one) =>
-      (one.silence || (isAbsence(one) && one.planned !== 'running') || awaitsAutostart(one, facts)) &&
-      nowMs - one.sinceMs < timing.reboot.max,
+    (finding) =>
+      (finding.silence || (isAbsence(finding) && finding.planned !== 'running') || awaitsAutostart(finding, facts)) &&
+      nowMs - finding.sinceMs < timing.reboot.max,
   );
 
 /** Returns a test of whether a reboot keeps rackwatch from seeing an older fault. */
@@ -32,10 +32,10 @@ export function prepareRebootTest(
   findings: readonly DatedFinding[],
   input: CheckInput,
 ): (old: DatedFinding) => boolean {
-  const signs = listRebootSigns(findings, input);
-  if (signs.length === 0) return () => false;
-  const absent = new Set(signs.map(({ thing }) => thing));
-  const isSilent = signs.some(({ silence }) => silence);
+  const rebootFindings = listRebootFindings(findings, input);
+  if (rebootFindings.length === 0) return () => false;
+  const absent = new Set(rebootFindings.map(({ thing }) => thing));
+  const isSilent = rebootFindings.some(({ silence }) => silence);
   const unread = findings.filter(({ cause, oldEvidence }) => oldEvidence || (cause && absent.has(cause.thing)));
   const things = new Set(unread.map(({ thing }) => thing));
   return ({ member = '', subject: { keys, kind }, thing }) => {

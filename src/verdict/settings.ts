@@ -9,7 +9,7 @@ import { describeSetup } from '../model/not-verified/setup.ts';
 import type { InputSettings } from './findings/check-input.ts';
 import { migrateEntries, migrationTo } from './migration.ts';
 
-export interface AssessmentSettings extends InputSettings {
+export interface EvaluatorSettings extends InputSettings {
   readonly expectations: ExpectationsConfig;
   /**
    * Digest of the settings of each configured source. Targets that disappear when the digest changes were removed
@@ -22,7 +22,7 @@ export function assessmentSettingsOf(
   config: Config,
   available: Pick<ReloadOptions, 'sources' | 'insights'>,
   delivery: NonNullable<InputSettings['delivery']> & { readonly isScraped: boolean },
-): AssessmentSettings {
+): EvaluatorSettings {
   return {
     insights: configuredInsights(config, available.insights),
     expectations: migrateEntries(config.expectations, migrationTo(config.sources)),

@@ -5,7 +5,7 @@ import type { TargetView } from '../engine/target.ts';
 import { HOUR_MS } from '../engine/units.ts';
 import { timing } from '../model/timing.ts';
 import { EndedAlerts } from './alerts/ended-alerts.ts';
-import type { Sightings } from './findings/evidence/evidence.ts';
+import type { LastSeenIn } from './findings/evidence/evidence.ts';
 import { allFindingsOf, findingsOf, type PreviousVerdict, shiftVerdict, type Verdict } from './incidents/verdict.ts';
 import { Outages } from './outages/lifecycle.ts';
 import { Recoveries } from './silences/acceptances/recoveries.ts';
@@ -13,10 +13,10 @@ import { restoreCounts, storeCounts } from './store/stored-counts.ts';
 import type { StoredVerdict } from './store/verdict-format.ts';
 
 /** What one verdict passes on to the next, also across a restart or a reload. */
-export class Continuity {
+export class EvaluatorState {
   verdict: PreviousVerdict | undefined;
   counts: Counts = new Map();
-  sightings: Sightings = new Map();
+  lastSeenIn: LastSeenIn = new Map();
   readonly outages: Outages = new Outages();
   readonly recoveries: Recoveries = new Recoveries();
   readonly endedAlerts: EndedAlerts = new EndedAlerts();
@@ -61,7 +61,7 @@ export class Continuity {
 
   /** Until all targets have been read again, each verdict continues the one from before the interruption. */
   advance(
-    next: { verdict: Verdict; counts: Counts; sightings: Sightings; unread: readonly string[] },
+    next: { verdict: Verdict; counts: Counts; lastSeenIn: LastSeenIn; unread: readonly string[] },
     views: readonly TargetView[],
     nowMs: number,
   ): void {
@@ -76,7 +76,7 @@ export class Continuity {
     }
     this.#resumption = undefined;
     this.verdict = next.verdict;
-    this.sightings = next.sightings;
+    this.lastSeenIn = next.lastSeenIn;
     this.unread = next.unread;
   }
 
@@ -105,10 +105,12 @@ export class Continuity {
 /** Adds the faults that have begun meanwhile, so that they keep their starts. A renamed one is not new. */
 function withNewFindings(before: PreviousVerdict, next: Verdict): PreviousVerdict {
   const known = new Set(allFindingsOf(before).map(({ key }) => key));
-  const added = findingsOf(next).filter((one) => needsEvidence(one) && !known.has(one.key) && !one.formerId);
-  const parts = before.parts.map((own) => ({
-    ...own,
-    findings: [...own.findings, ...added.filter(({ part }) => part === own.part)],
+  const added = findingsOf(next).filter(
+    (finding) => needsEvidence(finding) && !known.has(finding.key) && !finding.formerId,
+  );
+  const parts = before.parts.map((earlierPart) => ({
+    ...earlierPart,
+    findings: [...earlierPart.findings, ...added.filter(({ part }) => part === earlierPart.part)],
   }));
   return { ...before, parts };
 }

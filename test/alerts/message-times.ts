@@ -45,7 +45,7 @@ async function record({ instead, isDown, repair, start, zone }: Outage) {
       if (isDown?.(minute - 1)) await demo.restart();
       scrapes.push(`${await demo.render()}up 1\n`);
     }
-    const entry = demo.app.assessment.records.history.entries.find(({ check }) => check === 'InstanceDown');
+    const entry = demo.app.evaluator.records.history.entries.find(({ check }) => check === 'InstanceDown');
     const history = [entry?.fromMs, entry?.toMs].map((atMs = Number.NaN) => new Date(atMs).toTimeString().slice(0, 5));
     return { scrapes, history };
   } finally {

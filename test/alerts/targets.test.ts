@@ -17,8 +17,8 @@ test.each([
   ['probes', 'probes', 'TargetSilent'],
   ['something-new', 'first', 'TargetSilent'],
 ])('the silence of %s %s is sent as %s, and no more', (source, target, alert) => {
-  const assessment = start();
-  assessment.update(viewsOf({ [source]: [{ target, up: false, facts: {} }] }), 0);
-  const sent = assessment.alerts.report([source])?.alerts.filter(({ explanation }) => explanation !== 'cause');
+  const evaluator = start();
+  evaluator.update(viewsOf({ [source]: [{ target, up: false, facts: {} }] }), 0);
+  const sent = evaluator.alerts.report([source])?.alerts.filter(({ explanation }) => explanation !== 'cause');
   expect(sent?.map(({ fault }) => fault.name)).toEqual([alert]);
 });

@@ -35,17 +35,17 @@ export const withMemory = (bytes: number) =>
 /** A `serve` with a clock that the test moves. By default, it starts on Monday of 2026-W52. */
 export class Serving {
   readonly stateFile = temporaryFile('state.json');
-  assessment = start(this.stateFile);
+  evaluator = start(this.stateFile);
   nowMs: number;
 
   constructor(zone = 'UTC', localTime = '2026-12-21T00:00') {
     useTimeZone(zone);
     this.nowMs = Date.parse(localTime);
-    onTestFinished(() => this.assessment.close());
+    onTestFinished(() => this.evaluator.close());
   }
 
   get records() {
-    return this.assessment.records;
+    return this.evaluator.records;
   }
 
   read(observed: ObservedCluster): this {
@@ -55,7 +55,7 @@ export class Serving {
         snapshot: { ...view.snapshot, source: view.source, target: view.target, texts: [], takenAt: this.nowMs },
       }),
     }));
-    this.assessment.update(views, this.nowMs);
+    this.evaluator.update(views, this.nowMs);
     return this;
   }
 
@@ -70,13 +70,13 @@ export class Serving {
 
   restart(minutes: number, signal: 'TERM' | 'KILL' = 'TERM'): this {
     if (signal === 'TERM') this.records.close();
-    this.assessment = start(this.stateFile);
+    this.evaluator = start(this.stateFile);
     this.nowMs += minutes * MINUTE_MS;
     return this;
   }
 
   stepClock(stepMs: number): this {
-    this.assessment.followClock(stepMs);
+    this.evaluator.followClock(stepMs);
     this.nowMs += stepMs;
     return this;
   }

@@ -19,9 +19,9 @@ function install({ isRunning = true } = {}) {
   const stateFile = temporaryFile('state.json');
   const sources = { lxd: { endpoints: ['unix:///nonexistent'] } };
   const config = configFile(stringify({ sources, expectations: { state_file: stateFile } }));
-  const assessment = start(stateFile, undefined, ['lxd']);
+  const evaluator = start(stateFile, undefined, ['lxd']);
   const planned = () =>
-    assessment.update(viewsOf(lxd({ instances })), Date.now()).verdict.plannedWork?.map(({ thing }) => thing);
+    evaluator.update(viewsOf(lxd({ instances })), Date.now()).verdict.plannedWork?.map(({ thing }) => thing);
   if (isRunning) planned();
   const accept = (line: string) => runCommand('accept', '--config', config, ...line.split(' ').filter(Boolean));
   return { accept, planned, stateFile };

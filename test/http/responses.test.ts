@@ -52,7 +52,7 @@ test('a verdict has the released fields under their released names, and no other
     dependsOn: ['server.langara'],
     cause: { check: 'MemberOffline', thing: 'server.langara' },
     acceptedUntilMs: 4,
-    isPending: false,
+    awaitsFirstRead: false,
     isUnconfirmed: true,
   } as const;
   const finding: DatedFinding = {

@@ -15,16 +15,16 @@ export interface Machine<Part> {
 
 function startWatching() {
   const stateFile = temporaryFile('state.json');
-  const assessment = start(stateFile);
+  const evaluator = start(stateFile);
   let nowMs = 0;
   return {
     read(observed: ObservedCluster) {
       nowMs += 60_000;
-      return assessment.update(viewsOf(observed), nowMs);
+      return evaluator.update(viewsOf(observed), nowMs);
     },
     accept: ({ check, thing }: DatedFinding) =>
       appendFileSync(`${stateFile}.accepted`, `${JSON.stringify({ check, thing, untilMs: 1e13 })}\n`),
-    close: () => assessment.close(),
+    close: () => evaluator.close(),
   };
 }
 

@@ -51,7 +51,7 @@ beforeAll(async () => {
   // Sessions with databases are opened in parallel to the first scrape.
   await eventually(async () => {
     await app.scrape(app.deadline());
-    expect(app.assessment.records.latest?.verdict.sentence).toBe('All is well.');
+    expect(app.evaluator.records.latest?.verdict.sentence).toBe('All is well.');
   });
 });
 
@@ -193,7 +193,7 @@ test('?part= shows the state and the alerts of an item', () => {
 test('every item of the rack links to an existing dashboard with valid variables', () => {
   const linked = new Set<string>();
   for (const { kind, variables = { member: 'abydos' } } of allItems(
-    pictureOf(app.facts(), app.verdict(), app.assessment.serverMembers),
+    pictureOf(app.facts(), app.verdict(), app.evaluator.serverMembers),
   )) {
     expectDashboard(dashboardUrl({ kind, variables }, { grafana, dashboards: app.dashboards }) ?? '', kind);
     linked.add(kind);

@@ -48,7 +48,7 @@ export function renderRecords(url: string, records: Records, given: Given = {}):
   const { impact = { rows: [], losses: [], osds: [] }, monitoring = {}, targets = [] } = given;
   const { input } = records.latest as LatestResult;
   const app = {
-    assessment: { records, serverMembers: {}, failureImpact: () => impact, nameOfFault: () => undefined },
+    evaluator: { records, serverMembers: {}, failureImpact: () => impact, nameOfFault: () => undefined },
     config: { sources: {}, links: {}, expectations: {} },
     dashboards: {},
     views: (filter?: TargetFilter) =>

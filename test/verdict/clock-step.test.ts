@@ -39,7 +39,7 @@ test.each([0, -7_200_000, -70_000, 70_000, 7_200_000])(
       const finding = findingsOf(app.verdict()).find(({ check }) => check === 'InstanceMemoryExhausted');
       expect([minutesSince(finding?.sinceMs), finding?.isUnconfirmed ?? false]).toEqual([minute, minute < 3]);
     }
-    const { history } = app.assessment.records;
+    const { history } = app.evaluator.records;
     expect(history.entries.map(({ fromMs }) => minutesSince(fromMs))).toEqual([4]);
     expect(minutesSince(history.of('cluster').at(-1)?.fromMs)).toBe(1);
   },

@@ -12,7 +12,7 @@ interface Answer {
 
 /** Returns a function that makes the next update, 15 s later, and returns the states of the check's findings. */
 function watch(source: string, check: string) {
-  const assessment = start();
+  const evaluator = start();
   let nowMs = 0;
   return (...answers: readonly Answer[]) => {
     const views = answers.map(({ ageSeconds = 0, durationSeconds, facts, up = true }, index) => {
@@ -20,7 +20,7 @@ function watch(source: string, check: string) {
       return { ...view, ageSeconds, snapshot: { facts, durationSeconds } } as TargetView;
     });
     nowMs += 15_000;
-    return findingsOf(assessment.update(views, nowMs).verdict).flatMap((one) => (one.check === check ? one.state : []));
+    return findingsOf(evaluator.update(views, nowMs).verdict).flatMap((one) => (one.check === check ? one.state : []));
   };
 }
 

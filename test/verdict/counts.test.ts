@@ -9,7 +9,7 @@ const withWeb = lxd({ instances: [instance('web', 'a')] });
 
 /** Returns a function that reads a value of one series. */
 function watchSeries(series: string) {
-  const assessment = start();
+  const evaluator = start();
   let nowMs = 0;
   return (value: number | undefined, minutes = 1, observed: ObservedCluster = withWeb) => {
     nowMs += 60_000 * minutes;
@@ -19,8 +19,8 @@ function watchSeries(series: string) {
       (view) => ({ ...view, snapshot: { ...view.snapshot, texts } }) as unknown as TargetView,
     );
     // A request to the API must count nothing.
-    assessment.preview(views, nowMs);
-    return assessment.update(views, nowMs).verdict;
+    evaluator.preview(views, nowMs);
+    return evaluator.update(views, nowMs).verdict;
   };
 }
 

@@ -86,12 +86,12 @@ test.each([
   ['a read-only log', [disk(), disk({ mountpoint: '/var/log', isReadOnly: true })], ['c']],
   ['a disk that still has space', [disk({ availableBytes: 2e9 })], []],
 ])('the reboots that %s prevents, also after node_exporter has stopped', (_, disks, prevented) => {
-  const assessment = start();
-  const read = watch(assessment);
+  const evaluator = start();
+  const read = watch(evaluator);
   read({ ...lxd(), ...withDisks(disk(), disk({ mountpoint: '/var/log' })) });
   for (const node of [withDisks(...disks).node, [{ target: 'c', facts: {}, up: false }]]) {
     const verdict = read({ ...lxd(), node }, 5);
-    const ask = preparePreflight((assessment.records.latest as LatestResult).input, {
+    const ask = preparePreflight((evaluator.records.latest as LatestResult).input, {
       findings: allFindingsOf(verdict),
     });
     expect(

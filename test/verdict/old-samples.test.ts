@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Assessment } from '../../src/verdict/evaluator.ts';
+import type { Evaluator } from '../../src/verdict/evaluator.ts';
 import { collectGarbage } from '../support/collect-garbage.ts';
 import { eventually } from '../support/eventually.ts';
 import { watchRack } from './watched-rack.ts';
@@ -8,16 +8,16 @@ test('the last result and the evidence of a fault keep no samples in memory', as
   const { app, faults, scrapeUntil } = await watchRack('bmc');
   faults.failedSupplies.add('abydos/PS2');
   await scrapeUntil((findings) => expect(findings).not.toEqual([]));
-  const { records } = app.assessment;
+  const { records } = app.evaluator;
 
-  // The targets keep their own samples, so the assessment gets copies.
+  // The targets keep their own samples, so the evaluator gets copies.
   const updateWithCopies = () => {
     const views = app.views().map((view) => {
       const copy = view.snapshot && structuredClone(view.snapshot);
       const texts = view.snapshot?.texts.map((families) => new Map(families)) ?? [];
       return copy ? { ...view, snapshot: { ...copy, texts }, lastCycle: copy } : view;
     });
-    (app.assessment as Assessment).update(views, Date.now());
+    (app.evaluator as Evaluator).update(views, Date.now());
     const samples = views.flatMap(({ lastCycle, snapshot }) => [
       ...(lastCycle?.texts ?? []),
       ...(snapshot?.texts ?? []),

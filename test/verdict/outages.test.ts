@@ -13,14 +13,14 @@ const withWeb = (more: object = {}) => lxd({ instances: [instance('web', 'a', mo
 const silent: ObservedCluster = { lxd: [{ target: 'cluster', up: false, facts: {} }] };
 
 function serve(stateFile = temporaryFile('state')) {
-  let assessment = start(stateFile);
+  let evaluator = start(stateFile);
   let nowMs = Date.UTC(2026, 0);
   /** Scrapes every 15 s. */
-  const hold = (observed: ObservedCluster, seconds: number, isPending = false) => {
+  const hold = (observed: ObservedCluster, seconds: number, awaitsFirstRead = false) => {
     const read = () => {
       nowMs += 15_000;
-      assessment.update(viewsOf(structuredClone(observed), isPending), nowMs);
-      return assessment.alerts.report([]) ?? expect.unreachable();
+      evaluator.update(viewsOf(structuredClone(observed), awaitsFirstRead), nowMs);
+      return evaluator.alerts.report([]) ?? expect.unreachable();
     };
     for (let passed = 15; passed < seconds; passed += 15) read();
     const { alerts, outages } = read();
@@ -29,12 +29,12 @@ function serve(stateFile = temporaryFile('state')) {
   };
   const stepClock = (stepMs: number) => {
     nowMs += stepMs;
-    assessment.followClock(stepMs);
+    evaluator.followClock(stepMs);
   };
   const restart = async (meanwhile?: () => void) => {
-    await assessment.close();
+    await evaluator.close();
     meanwhile?.();
-    assessment = start(stateFile);
+    evaluator = start(stateFile);
   };
   hold(withWeb(), 60);
   return { hold, restart, stateFile, stepClock };
@@ -157,12 +157,12 @@ test('a long title loses its list of names, and is not cut within a phrase', () 
 });
 
 test('a scrape every two minutes still gets the end of an outage, once', () => {
-  const assessment = start();
+  const evaluator = start();
   let nowMs = 0;
   const scrapeAfter = (observed: ObservedCluster, seconds: number) => {
     for (const endMs = nowMs + 1000 * seconds; nowMs < endMs; nowMs += 15_000)
-      assessment.update(viewsOf(structuredClone(observed)), nowMs);
-    return assessment.alerts.report([])?.exposedOutages.map(({ ending }) => ending?.reason);
+      evaluator.update(viewsOf(structuredClone(observed)), nowMs);
+    return evaluator.alerts.report([])?.exposedOutages.map(({ ending }) => ending?.reason);
   };
   expect(scrapeAfter(withWeb(crashed), 120)).toEqual([undefined]);
   expect(scrapeAfter(withWeb(), 120)).toEqual(['repaired']);

@@ -17,25 +17,25 @@ function watchWith(configured: object) {
   const config = parseConfig(configSchema(sources, insights), JSON.stringify({ sources: configured }), 'test');
   const stateFile = temporaryFile('state');
   const open = () => start(stateFile, undefined, [], undefined, listClusterValues(config));
-  let assessment = open();
+  let evaluator = open();
   let nowMs = Date.parse('2027-01-01');
   const read = (observed: ObservedCluster) => {
     const views = viewsOf(observed);
-    assessment.update(views, nowMs + 60_000);
+    evaluator.update(views, nowMs + 60_000);
     nowMs += 120_000;
-    const { verdict } = assessment.update([...views], nowMs);
+    const { verdict } = evaluator.update([...views], nowMs);
     const findings = findingsOf(verdict);
     return {
       verdict,
       outdated: findings
         .filter(({ check }) => check === 'ConfigurationOutdated')
         .map(({ text }) => text.split(' (')[0]),
-      reasons: () => assessment.preflight(views, nowMs, 'm1').reasons.map(({ remedy, text }) => `${text}: ${remedy}`),
+      reasons: () => evaluator.preflight(views, nowMs, 'm1').reasons.map(({ remedy, text }) => `${text}: ${remedy}`),
     };
   };
   const restart = async () => {
-    await assessment.close();
-    assessment = open();
+    await evaluator.close();
+    evaluator = open();
   };
   return { read, restart };
 }

@@ -11,10 +11,10 @@ import { router } from './small-cluster.ts';
 
 /** Reads every 15 s, beginning with a good read. */
 function watchFrom(healthy: ObservedCluster) {
-  const assessment = start(undefined, undefined, Object.keys(healthy));
-  const read = watch(assessment, 15_000);
+  const evaluator = start(undefined, undefined, Object.keys(healthy));
+  const read = watch(evaluator, 15_000);
   read(healthy, 2);
-  return { assessment, read, lines: () => assessment.records.history.entries.map(stateWord) };
+  return { evaluator, read, lines: () => evaluator.records.history.entries.map(stateWord) };
 }
 
 const osds = [...'aabbcc'].map((on, id) => osd(id, on));
@@ -131,14 +131,14 @@ describe('a single timeout', () => {
     ['a whole member', false],
   ])('of %s leaves no line in the history, but a second one does', (_, up) => {
     const healthy = { lxd: lxd() };
-    const { assessment, lines } = watchFrom(healthy);
+    const { evaluator, lines } = watchFrom(healthy);
     const lastCycle = { outcomes: [{ collector: 'warnings', failure: { code: 'timeout' } }] };
     const slow = () =>
       viewsOf(healthy).map((view) =>
         view.target === 'b' ? ({ ...view, up, lastCycle } as unknown as TargetView) : view,
       );
     const counts = [slow(), viewsOf(healthy), slow(), slow()].map((views, step) => {
-      assessment.update(views, (step + 3) * 15_000);
+      evaluator.update(views, (step + 3) * 15_000);
       return lines().length;
     });
     expect(counts).toEqual([0, 0, 0, 1]);

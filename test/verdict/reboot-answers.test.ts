@@ -3,7 +3,7 @@ import { RebootAnswers } from '../../src/verdict/reboot-answers.ts';
 import { start, viewsOf } from './assessing.ts';
 import { lxd } from './small-cluster.ts';
 
-const evaluate = (nowMs: number, isPending = false) => start().update(viewsOf(lxd(), isPending), nowMs);
+const evaluate = (nowMs: number, awaitsFirstRead = false) => start().update(viewsOf(lxd(), awaitsFirstRead), nowMs);
 
 test.each([-7_200_000, 7_200_000])('answers last for a minute after the clock steps by %i ms', (stepMs) => {
   let elapsedMs = 0;

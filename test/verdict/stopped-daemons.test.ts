@@ -15,7 +15,7 @@ type Failures = Readonly<Record<string, keyof typeof failures>>;
 /** The first three members are voters, and a router has a session with each member whose daemon is not `stopped`. */
 function watchCluster(names = ['m1', 'm2', 'm3']) {
   const stateFile = temporaryFile('state');
-  let assessment = start(stateFile);
+  let evaluator = start(stateFile);
   let nowMs = Date.parse('2027-01-01');
   const read = (failed: Failures, { stopped = [] as string[], hasOldList = true, targets = names } = {}) => {
     const members = names.map((name, index) => {
@@ -40,15 +40,15 @@ function watchCluster(names = ['m1', 'm2', 'm3']) {
       };
     });
     const views = [...ofIncus, ...viewsOf({ frr: [{ target: 'r1', facts: { peers } }] })];
-    assessment.update(views, nowMs + 60_000);
+    evaluator.update(views, nowMs + 60_000);
     nowMs += 120_000;
-    const { incidents, state } = assessment.update([...views], nowMs).verdict;
+    const { incidents, state } = evaluator.update([...views], nowMs).verdict;
     return { state, incidents: incidents.map((one) => [one.cause.text, adviceOf(one.causes).action, isUrgent(one)]) };
   };
   read({});
   const restart = async () => {
-    await assessment.close();
-    assessment = start(stateFile);
+    await evaluator.close();
+    evaluator = start(stateFile);
   };
   return { read, restart };
 }

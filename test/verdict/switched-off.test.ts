@@ -21,8 +21,8 @@ const limitsWithout = (names: readonly string[]) =>
   createLimits(Object.fromEntries(names.map((name) => [name, false])));
 
 function watchWithout(...names: readonly string[]) {
-  const assessment = start(undefined, undefined, [], limitsWithout(names));
-  return { assessment, read: watch(assessment) };
+  const evaluator = start(undefined, undefined, [], limitsWithout(names));
+  return { evaluator, read: watch(evaluator) };
 }
 
 const checksOf = (verdict: Verdict) => findingsOf(verdict).map(({ check }) => check);
@@ -71,13 +71,13 @@ test.each([
 });
 
 test('the fault is no finding, is listed as not monitored, and stops a rule that is still loaded', () => {
-  const { assessment, read } = watchWithout('InstanceDown');
+  const { evaluator, read } = watchWithout('InstanceDown');
   const verdict = read(lxd({ instances: [{ ...guest('web'), autostart: true }] }), 3);
   expect([verdict.state, checksOf(verdict)]).toEqual(['ok', []]);
-  expect(textOf(renderRecords('/monitoring', assessment.records))).toContain(
+  expect(textOf(renderRecords('/monitoring', evaluator.records))).toContain(
     'InstanceDown Reason: the configuration switches it off',
   );
-  expect(assessment.alerts.report([])).toMatchObject({
+  expect(evaluator.alerts.report([])).toMatchObject({
     alerts: [],
     accepted: [{ alert: 'InstanceDown', labels: { name: 'web' } }],
   });
@@ -85,10 +85,10 @@ test('the fault is no finding, is listed as not monitored, and stops a rule that
 
 test('preflight has the same answer, also after the source has stopped', () => {
   const answersWithout = (...off: readonly string[]) => {
-    const { assessment, read } = watchWithout(...off);
+    const { evaluator, read } = watchWithout(...off);
     return [node(50e9), node(0), [{ target: 'c', facts: {}, up: false }]].map((targets) => {
       const verdict = read({ ...lxd(), node: targets }, 5);
-      return preparePreflight((assessment.records.latest as LatestResult).input, { findings: allFindingsOf(verdict) })(
+      return preparePreflight((evaluator.records.latest as LatestResult).input, { findings: allFindingsOf(verdict) })(
         'a',
       );
     });

@@ -39,7 +39,7 @@ const commands = {
     app.update();
     globalThis.gc({ type: 'minor' });
   },
-  askAll: () => cpuMsFor(() => new RebootAnswers().recent(app.assessment.records.latest)),
+  askAll: () => cpuMsFor(() => new RebootAnswers().recent(app.evaluator.records.latest)),
 };
 
 process.on('message', async (command) => process.send((await commands[command]()) ?? 'done'));

@@ -32,7 +32,7 @@ async function view(url) {
 
 /** Rates need two reads that are ten seconds apart. */
 for (const pauseMs of [500, scaled(10_000, 0), 0]) await scrape().then(() => setTimeout(pauseMs));
-const usage = app.assessment?.records.usage;
+const usage = (app.evaluator ?? app.assessment)?.records.usage;
 usage?.restore((_measure, _id, now) => Array.from({ length: 60 }, () => now * (0.5 + Math.random())));
 for (let round = 0; round < WARM_UP; round++) for (const path of paths) await view(path);
 

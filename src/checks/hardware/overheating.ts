@@ -16,7 +16,7 @@ import {
 import type { Applies } from '../applies.ts';
 import type { CheckContext, LacksInput } from '../check.ts';
 import { defineFault, findingsOfCheck } from '../definition.ts';
-import type { Settling } from '../delay-rules.ts';
+import type { DelayRule } from '../delay-rules.ts';
 import type { DatedFinding, Fault, Finding } from '../finding.ts';
 import { template } from '../template.ts';
 
@@ -31,7 +31,7 @@ const deviceOf = ({ member = '', thing }: Finding, facts: FactsView): Device | u
   devicesOf(facts, member).find((device) => deviceThing(member, device).id === thing);
 
 /** Only a reading at the limit confirms the fault. */
-const ifItStaysHot: Settling = (finding, { facts }) => {
+const ifItStaysHot: DelayRule = (finding, { facts }) => {
   const device = deviceOf(finding, facts);
   return { afterMs: device && isAtLimit(device) ? DELAY_MS : MAX_WAIT_MS, state: 'info' };
 };
@@ -97,7 +97,7 @@ export const hostOverheating = defineFault({
   subject: 'overheating',
   applies: withoutBmc,
   inputs: ['node-exporter', 'node-sensors'],
-  settles: [ifItStaysHot],
+  delays: [ifItStaysHot],
   check: { part: 'members', lacksInput: untilCooled, find: findOverheated },
   alert: {
     file: 'hosts',

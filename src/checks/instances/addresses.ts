@@ -40,7 +40,7 @@ const instanceAddressLost = defineFault({
   allowsExceptions: true,
   action: 'Check DHCP for NAME',
   inputs: ['guest-agent'],
-  settles: [
+  delays: [
     waitsAtMost(STATE_DELAY_SECONDS, ({ subject }, circumstances) =>
       waitOf(subject, circumstances.sinceMs, circumstances),
     ),

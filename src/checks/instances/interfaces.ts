@@ -21,7 +21,7 @@ const instanceAddressDuplicate = defineFault({
   stableText: 'the address of NAME is in use twice',
   inputs: ['guest-agent'],
   collectors: ['instances'],
-  settles: [ifItLasts(STATE_DELAY_SECONDS), ifTwoSidesRepeat(() => bothFrom(lxdFacts, 'instances'))],
+  delays: [ifItLasts(STATE_DELAY_SECONDS), ifTwoSidesRepeat(() => bothFrom(lxdFacts, 'instances'))],
   check: {
     part: 'instances',
     find: ({ facts }) => [...listConflicts(facts).flatMap(describeConflict), ...findSharedUplinkAddresses(facts)],
@@ -100,7 +100,7 @@ const instanceOutsideBridge = defineFault({
   allowsExceptions: true,
   action: 'Reconnect NAME',
   collectors: ['local-networks'],
-  settles: [ifItLasts(BRIDGE_DELAY_SECONDS)],
+  delays: [ifItLasts(BRIDGE_DELAY_SECONDS)],
   check: { part: 'instances', find: findDetachedPorts },
   alert: {
     file: 'lxd',

@@ -34,7 +34,7 @@ const instanceMemoryExhausted = defineFault({
   stableText: 'NAME is at its memory limit',
   inputs: ['guest-agent', 'memory-cgroup'],
   collectors: ['native'],
-  settles: [ifItLasts(180)],
+  delays: [ifItLasts(180)],
   limit: maxMemoryUsed,
   check: {
     part: 'instances',

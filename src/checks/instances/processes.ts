@@ -7,7 +7,7 @@ import { lxdFacts } from '../../sources/lxd/facts.ts';
 import type { CheckInput } from '../check.ts';
 import { type Counter, countsOf, totalOf } from '../counts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
-import { ifItLasts, type Settling, waitsAtMost } from '../delay-rules.ts';
+import { type DelayRule, ifItLasts, waitsAtMost } from '../delay-rules.ts';
 import { type Fault, plural } from '../finding.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';
 import { untilCounted } from '../missing-input.ts';
@@ -93,7 +93,7 @@ const currentCounts = oncePerView(
 );
 
 /** A peak passes. Without the metrics of the member, the count is from the cached state of the instance. */
-const ifItIsNoPeak: Settling = (finding, circumstances) =>
+const ifItIsNoPeak: DelayRule = (finding, circumstances) =>
   ifItLasts(currentCounts(circumstances.facts).has(finding.name) ? 60 : STATE_DELAY_SECONDS)(finding, circumstances);
 
 function findExhausted({ facts, limits }: CheckInput): readonly Fault[] {
@@ -120,7 +120,7 @@ const instanceProcessesExhausted = defineFault({
   command: 'lxc config edit NAME',
   stableText: 'NAME is at its limit of processes',
   collectors: ['instances'],
-  settles: [waitsAtMost(STATE_DELAY_SECONDS, ifItIsNoPeak)],
+  delays: [waitsAtMost(STATE_DELAY_SECONDS, ifItIsNoPeak)],
   limit: processesUsed,
   check: { part: 'instances', find: findExhausted },
   alert: {

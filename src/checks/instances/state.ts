@@ -46,7 +46,7 @@ const instanceDown = defineFault({
   quotesError: true,
   pluralHints: pluralStopHints,
   inputs: ['all-instances'],
-  settles: [afterAChange, whileItMayRestart],
+  delays: [afterAChange, whileItMayRestart],
   metrics: ['lxd_instance_state'],
   check: {
     part: 'instances',
@@ -148,7 +148,7 @@ const instanceEndedByItself = defineFault({
   action: 'Read the log, and start NAME',
   command: commandToStart,
   collectors: ['events'],
-  settles: [whileItMayRestart],
+  delays: [whileItMayRestart],
   check: {
     part: 'instances',
     find: ({ facts }) =>

@@ -14,7 +14,7 @@ import { frrFacts } from '../../sources/frr/facts.ts';
 import { haproxyFacts } from '../../sources/haproxy/facts.ts';
 import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import type { CheckContext, WatchedTarget } from '../check.ts';
-import type { Settling } from '../delay-rules.ts';
+import type { DelayRule } from '../delay-rules.ts';
 import { dependingOn, type Fault } from '../finding.ts';
 import { findEarlierFaults } from '../members/earlier-faults.ts';
 import { networkIds } from './port-faults.ts';
@@ -141,7 +141,7 @@ function describeReason(instance: InstanceFacts, isKnown: boolean): Partial<Faul
 }
 
 /** An instance that reboots, or has `boot.autorestart`, is listed as stopped for some seconds. */
-export const whileItMayRestart: Settling = ({ name }, { facts, nowMs }) => {
+export const whileItMayRestart: DelayRule = ({ name }, { facts, nowMs }) => {
   const instance = instancesByName(facts).get(name);
   if (!instance || !hasEndedByItself(instance)) return undefined;
   const afterMs = instance.kind === 'container' ? 5000 : 15_000;
@@ -183,9 +183,11 @@ function describeLastUnit(
   const isInDoubt = ({ id }: Thing) =>
     !previousFindings.some(({ isUnconfirmed, thing }) => thing === id && !isUnconfirmed);
   const routers = instancesOfRouters(facts);
-  const mayRoute = ({ isPending, source, target, timeout, up }: WatchedTarget) =>
+  const mayRoute = ({ awaitsFirstRead, source, target, timeout, up }: WatchedTarget) =>
     source === frrFacts.source &&
-    (up || isPending || (timeout && !isInstance(routers.get(target)) && isInDoubt(thingOf('target', source, target))));
+    (up ||
+      awaitsFirstRead ||
+      (timeout && !isInstance(routers.get(target)) && isInDoubt(thingOf('target', source, target))));
   if ([...routers.values()].some(isInstance) && !targets.some(mayRoute))
     return { brief: 'no router is left', affectsAll: true, cuts: 'routers' };
   const balancers = facts.of(haproxyFacts).map((target) => target.facts);

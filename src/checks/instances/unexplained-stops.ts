@@ -33,7 +33,7 @@ export const instanceStopUnexplained = defineFault({
   action: 'If the stop was not intended, start NAME',
   command: commandToStart,
   collectors: ['instances'],
-  settles: [ifItLasts(timing.instance.shortStop / 1000)],
+  delays: [ifItLasts(timing.instance.shortStop / 1000)],
   check: { part: 'instances', find: findUnexplainedStops },
   alert: {
     file: 'lxd',

@@ -26,7 +26,7 @@ const memberOffline = defineFault({
   applies: withSeveralServers,
   action: 'Check the power and the console of NAME',
   // After a fault of the network, Incus can list members that answer as offline for a minute.
-  settles: [ifItLasts(90, 'degraded')],
+  delays: [ifItLasts(90, 'degraded')],
   metrics: ['lxd_cluster_member_status'],
   check: {
     part: 'members',

@@ -31,7 +31,7 @@ const storagePoolUnavailable = defineFault({
   name: 'StoragePoolUnavailable',
   action: 'Repair the storage pool(s) NAME',
   command: commandToShowFailure,
-  settles: [afterAChange],
+  delays: [afterAChange],
   metrics: ['lxd_storage_pool_up'],
   check: {
     part: 'members',
@@ -83,7 +83,7 @@ const storagePoolUnmanageable = defineFault({
   name: 'StoragePoolUnmanageable',
   action: 'Check the management API of the storage pool(s) NAME',
   command: commandToShowFailure,
-  settles: [afterAChange],
+  delays: [afterAChange],
   metrics: ['lxd_storage_pool_up'],
   check: {
     part: 'members',

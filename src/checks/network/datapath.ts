@@ -14,7 +14,7 @@ const ovnVswitchDown = defineFault({
   name: 'OvnVswitchDown',
   action: 'Restart Open vSwitch on NAME',
   collectors: ['vswitches'],
-  settles: [ifItRepeats],
+  delays: [ifItRepeats],
   check: {
     part: 'network',
     find: forEachTarget(ovnFacts, ({ vswitch = noVswitch }, { ageSeconds }) => {

@@ -18,7 +18,7 @@ const forwardTargetMissing = defineFault({
   name: 'ForwardTargetMissing',
   action: 'Correct the target of the NAME',
   inputs: ['forward-targets'],
-  settles: [ifItLasts(STATE_DELAY_SECONDS)],
+  delays: [ifItLasts(STATE_DELAY_SECONDS)],
   check: {
     part: 'network',
     find(context) {

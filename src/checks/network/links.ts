@@ -87,7 +87,7 @@ const linkDown = defineFault({
   action: 'Check the cable and the switch port of NAME',
   subject: 'failed network links',
   inputs: ['port-carrier', 'virtual-carrier'],
-  settles: [afterAChange],
+  delays: [afterAChange],
   metrics: ['lxd_link_up'],
   check: {
     part: 'network',

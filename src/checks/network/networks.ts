@@ -38,7 +38,7 @@ const networkUnavailable = defineFault({
   action: 'Repair the network(s) NAME',
   command: 'lxc network show NETWORK --target MEMBER',
   quotesError: true,
-  settles: [afterAChange],
+  delays: [afterAChange],
   metrics: ['lxd_network_up', 'lxd_network_member_up'],
   check: {
     part: 'network',

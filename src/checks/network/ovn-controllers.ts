@@ -123,7 +123,7 @@ const ovnSystemIdShared = defineFault({
   name: 'OvnSystemIdShared',
   action: 'Give NAME different system-ids',
   stableText: 'NAME have the same system-id',
-  settles: [ifTwoSidesRepeat(listHoldersOfId)],
+  delays: [ifTwoSidesRepeat(listHoldersOfId)],
   check: {
     part: 'network',
     // The hosts overwrite the row between two reads.
@@ -186,7 +186,7 @@ function judgeTraffic(
 const ovnControllerCutOff = defineFault({
   name: 'OvnControllerCutOff',
   action: 'Check ovn-controller on NAME',
-  settles: [ifItRepeats],
+  delays: [ifItRepeats],
   explains: 'OvnChassisBehind',
   check: {
     part: 'network',

@@ -26,7 +26,7 @@ export const silentServers: SelectFindings = (findings, { facts }) => {
 const ovnDatabaseServerDown = defineFault({
   name: 'OvnDatabaseServerDown',
   action: 'Start the database server(s) NAME',
-  settles: [ifItRepeats],
+  delays: [ifItRepeats],
   metrics: ['ovn_db_up'],
   check: {
     part: 'network',

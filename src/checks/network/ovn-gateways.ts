@@ -15,7 +15,7 @@ import { cluster, delay, promql, template } from '../template.ts';
 const ovnGatewayUnbound = defineFault({
   name: 'OvnGatewayUnbound',
   action: 'Start ovn-controller on a server that can be the gateway',
-  settles: [afterAChange],
+  delays: [afterAChange],
   metrics: ['ovn_gateway_unbound'],
   check: {
     part: 'network',
@@ -144,7 +144,7 @@ const ovnUplinkDown = defineFault({
   name: 'OvnUplinkDown',
   action: 'Connect the uplink of NAME',
   inputs: ['uplink-carrier'],
-  settles: [afterAChange],
+  delays: [afterAChange],
   check: {
     part: 'network',
     find: forEachTarget(ovnFacts, ({ gateways = [] }, { facts }) =>

@@ -80,7 +80,7 @@ export const northdStatusTexts: Readonly<Record<string, string>> = {
 const ovnNorthdCutOff = defineFault({
   name: 'OvnNorthdCutOff',
   action: 'Check ovn-northd and its connections to the databases',
-  settles: [ifItRepeats],
+  delays: [ifItRepeats],
   check: {
     part: 'network',
     find: forEachTarget(ovnFacts, ({ databases = [], northd }, { ageSeconds, previousFindings }) =>

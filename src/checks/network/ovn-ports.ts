@@ -18,7 +18,7 @@ import { delay, template } from '../template.ts';
 const ovnPortMisplaced = defineFault({
   name: 'OvnPortMisplaced',
   action: 'Delete the obsolete interface for NAME',
-  settles: [
+  delays: [
     afterAChange,
     ifTwoSidesRepeat(() => [
       [ovnFacts, 'ovn'],
@@ -97,7 +97,7 @@ function describePorts(
 const ovnPortDown = defineFault({
   name: 'OvnPortDown',
   action: 'Check ovn-controller, then restart the instance',
-  settles: [afterAChange],
+  delays: [afterAChange],
   check: {
     part: 'network',
     needs: { source: ovnFacts, collectors: ['ports'], subject: 'the state of the ports' },
@@ -163,7 +163,7 @@ const ovnPortMissing = defineFault({
   name: 'OvnPortMissing',
   action: 'Check ovn-northd, then restart the instance',
   // The list of instances may be a minute older than the ports.
-  settles: [ifItLasts(120)],
+  delays: [ifItLasts(120)],
   check: { part: 'network', find: forEachTarget(ovnFacts, findMissingPorts) },
   alert: {
     file: 'ovn',

@@ -74,7 +74,7 @@ const ovnDatabaseSplit = defineFault({
   limit: oneCluster,
   metrics: ['ovn_db_info'],
   // An election can fall between two answers of one read.
-  settles: [ifTwoSidesRepeat(() => bothFrom(ovnFacts, 'ovn'))],
+  delays: [ifTwoSidesRepeat(() => bothFrom(ovnFacts, 'ovn'))],
   check: {
     part: 'network',
     find: forEachTarget(ovnFacts, ({ databases = [] }) =>

@@ -103,7 +103,7 @@ const ovnTunnelDown = defineFault({
   action: 'Check the network from NAME',
   applies: withSeveralServers,
   inputs: ['tunnels'],
-  settles: [afterAChange],
+  delays: [afterAChange],
   metrics: ['ovn_tunnel_up'],
   check: {
     part: 'network',

@@ -23,7 +23,7 @@ const switchCableWrong = defineFault({
   name: 'SwitchCableWrong',
   action: 'Check the cable and the description of NAME',
   stableText: 'port NAME has a wrong or faulty cable',
-  settles: [ifTwoSidesRepeat(listEnds)],
+  delays: [ifTwoSidesRepeat(listEnds)],
   check: {
     part: 'network',
     find: ({ facts }) => findCables(facts).flatMap(findCableFault),

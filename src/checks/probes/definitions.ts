@@ -15,7 +15,7 @@ const probeFailing = defineFault({
   name: 'ProbeFailing',
   action: 'Repair the service(s) NAME',
   inputs: ['probe-route', 'site-probe'],
-  settles: [inALaterRound],
+  delays: [inALaterRound],
   explains: 'ProbeLosingRequests',
   check: { ...check, needs: { source: probesFacts, collectors: ['results'], subject: 'the result of the probes' } },
   alert: {
@@ -34,7 +34,7 @@ const probeFailing = defineFault({
 const probePathCut = defineFault({
   name: 'ProbePathCut',
   action: 'Repair the path to NAME',
-  settles: [inALaterRound],
+  delays: [inALaterRound],
   check,
   alert: {
     ...alert,
@@ -72,7 +72,7 @@ const probeLosingRequests = defineFault({
 const probesCutOff = defineFault({
   name: 'ProbesCutOff',
   action: 'Repair the link, route or resolver of the host of rackwatch',
-  settles: [ifItRepeats],
+  delays: [ifItRepeats],
   check: { part: 'watching', find: findCutOffProbes },
   alert: {
     ...alert,

@@ -9,7 +9,7 @@ import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { LOSS_ROUNDS, probesFacts } from '../../sources/probes/facts.ts';
 import { servedBy } from '../affected-instances.ts';
 import { awaitsFirstRead, type CheckContext, type Find, type LacksInput } from '../check.ts';
-import type { Settling } from '../delay-rules.ts';
+import type { DelayRule } from '../delay-rules.ts';
 import { enumerate, type Fault, type Finding, type NamedFault, plural } from '../finding.ts';
 import { countLimit } from '../limit.ts';
 import { maxAgeMsOf } from '../missing-input.ts';
@@ -33,7 +33,7 @@ const bootEndOf = ({ instances }: PlacedProbe): number =>
   );
 
 /** A round that starts later confirms a failure. The last one may be from before a repair, or an instance may boot. */
-export const inALaterRound: Settling = ({ thing }, circumstances) => {
+export const inALaterRound: DelayRule = ({ thing }, circumstances) => {
   const { hasPast, nowMs, previous } = circumstances;
   const probe = listProbes(circumstances).find((one) => one.thing.id === thing);
   if (!probe || !(hasPast || previous)) return undefined;

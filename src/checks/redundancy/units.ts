@@ -14,7 +14,7 @@ const withoutOwnAlert = ['ceph_mgr', 'ceph_mds', 'ceph_osd_host', 'ovn_northd', 
 const redundancyBelowMinimum = defineFault({
   name: 'RedundancyBelowMinimum',
   action: 'Repair the failed units',
-  settles: [afterAMove],
+  delays: [afterAMove],
   metrics: ['rackwatch_redundancy_faults_tolerated'],
   check: {
     // Each finding has the part of its component.
@@ -42,7 +42,7 @@ const redundancyBelowMinimum = defineFault({
 const redundancyExhausted = defineFault({
   name: 'RedundancyExhausted',
   action: 'Repair the failed units before any maintenance',
-  settles: [afterAMove],
+  delays: [afterAMove],
   metrics: ['rackwatch_redundancy_faults_tolerated'],
   check: {
     // Each finding has the part of its component.

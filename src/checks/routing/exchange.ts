@@ -81,7 +81,7 @@ const bgpRoutesGone = defineFault({
   name: 'BgpRoutesGone',
   action: 'Check the route-maps and prefix lists of the session',
   inputs: ['advertised-prefixes'],
-  settles: [whenConverged],
+  delays: [whenConverged],
   check: {
     part: 'routing',
     find: allOf(findEmptySessions, findPartlyWithdrawn),
@@ -158,7 +158,7 @@ const bgpTransitWithoutRoutes = defineFault({
   name: 'BgpTransitWithoutRoutes',
   action: 'Check the route-maps, then call the provider',
   inputs: ['transit-role', 'advertised-prefixes'],
-  settles: [whenConverged],
+  delays: [whenConverged],
   check: { part: 'routing', find: allOf(findEmptyDirections, findWithdrawnPrefixes, findLostDefaultRoutes) },
   alert: {
     file: 'frr',
@@ -205,7 +205,7 @@ const bgpRoutesNotInstalled = defineFault({
   name: 'BgpRoutesNotInstalled',
   action: 'Check the next hops, zebra and its route-maps',
   collectors: ['routes'],
-  settles: [whenConverged],
+  delays: [whenConverged],
   check: {
     part: 'routing',
     find: allOf(findEmptyKernels, findUnusableDefaultRoutes),

@@ -14,7 +14,7 @@ import { template } from '../template.ts';
 const routeMissing = defineFault({
   name: 'RouteMissing',
   action: 'Check the BGP session that announces the route',
-  settles: [afterAChange],
+  delays: [afterAChange],
   metrics: ['rackwatch_route_missing'],
   check: {
     part: 'routing',
@@ -55,7 +55,7 @@ const routeMissing = defineFault({
 const prefixUnreachable = defineFault({
   name: 'PrefixUnreachable',
   action: 'Check the origin of the route to NAME',
-  settles: [afterAChange],
+  delays: [afterAChange],
   metrics: ['rackwatch_route_received'],
   check: {
     part: 'routing',
@@ -128,7 +128,7 @@ function describeOrigins(facts: FactsView, prefix: string, missingRoutes: CheckI
 const routeUnexpected = defineFault({
   name: 'RouteUnexpected',
   action: 'Correct the next hop, remove the route, or declare it as expected',
-  settles: [afterAChange],
+  delays: [afterAChange],
   metrics: ['rackwatch_route_unexpected'],
   check: {
     part: 'routing',

@@ -60,7 +60,7 @@ export const bgpRoutesUnusable = defineFault({
   action: 'Check on the router why it does not use the routes via NAME',
   stableText: 'the routes via NAME are received, but unusable',
   collectors: ['prefixes'],
-  settles: [afterAChange],
+  delays: [afterAChange],
   check: {
     part: 'routing',
     find: (input) => [...groupBy(listNeeded(input), ({ thing }) => thing.id).values()].map(describeRoutes),

@@ -19,7 +19,7 @@ const vrrpMasterCount = defineFault({
   name: 'VrrpMasterCount',
   action: 'Check VRRP and the uplink VLAN of the routers',
   metrics: ['frr_vrrp_state'],
-  settles: [ifTwoSidesRepeat(listMasters)],
+  delays: [ifTwoSidesRepeat(listMasters)],
   check: {
     part: 'routing',
     needs: { source: frrFacts, collectors: ['vrrp'], subject: 'the state of the virtual addresses' },

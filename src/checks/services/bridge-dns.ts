@@ -6,7 +6,7 @@ import { dnsThing } from '../../model/things-of-facts.ts';
 import { lxdFacts, type NetworkFacts } from '../../sources/lxd/facts.ts';
 import type { CheckInput } from '../check.ts';
 import { clientOf } from '../commands.ts';
-import type { Settling } from '../delay-rules.ts';
+import type { DelayRule } from '../delay-rules.ts';
 import { type Fault, type Finding, memberSuffix, ofMember } from '../finding.ts';
 import { unreadIf } from '../missing-input.ts';
 
@@ -16,7 +16,7 @@ const bridgeOf = (thing: string, { facts }: CheckInput): BridgeDns | undefined =
 /** The list of networks can be this old, so it may not show a deleted or failed bridge yet. */
 const LIST_AGE_MS = 60_000;
 
-export const untilNetworksAreListed: Settling = ({ thing }, circumstances) => {
+export const untilNetworksAreListed: DelayRule = ({ thing }, circumstances) => {
   const { facts, hasPast, previous } = circumstances;
   if (!bridgeOf(thing, circumstances) || !(hasPast || previous)) return undefined;
   const { ageSeconds = 0 } = facts.of(lxdFacts).find((target) => target.facts.networks) ?? {};

@@ -18,7 +18,7 @@ const dnsServiceDown = defineFault({
   name: 'DnsServiceDown',
   action: 'Restore the DNS service of NAME',
   command: commandToRestart,
-  settles: [ifItRepeats, untilNetworksAreListed],
+  delays: [ifItRepeats, untilNetworksAreListed],
   inputs: ['bridge-dns'],
   explains: 'DnsOriginDown',
   metrics: ['dns_up'],
@@ -123,7 +123,7 @@ const roleOf = (group: string): string => group.replace('resolvers', 'resolver')
 const dnsOriginDown = defineFault({
   name: 'DnsOriginDown',
   action: 'Start the DNS server(s) NAME',
-  settles: [ifItRepeats],
+  delays: [ifItRepeats],
   metrics: ['dns_up'],
   check: {
     part: 'services',

@@ -26,7 +26,7 @@ const haproxyNoServers = defineFault({
   name: 'HaproxyNoServers',
   isRequiredBecause: 'it mutes other alerts',
   action: 'Start or enable a server of the backend(s) NAME',
-  settles: [ifTwoSidesRepeat(listDisagreeing)],
+  delays: [ifTwoSidesRepeat(listDisagreeing)],
   check: {
     part: 'services',
     find: (input) => {

@@ -13,7 +13,7 @@ import { checkControlChannel, isOfOneProgram, memberAndDependenciesOf } from './
 const haproxyDown = defineFault({
   name: 'HaproxyDown',
   action: 'Start NAME',
-  settles: [ifItRepeats],
+  delays: [ifItRepeats],
   metrics: ['haproxy_up'],
   check: checkControlChannel('HAProxy', haproxyFacts),
   alert: {

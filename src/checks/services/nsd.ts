@@ -20,7 +20,7 @@ import { checkControlChannel, isOfOneProgram, memberAndDependenciesOf } from './
 const nsdDown = defineFault({
   name: 'NsdDown',
   action: 'Restart NAME',
-  settles: [ifItRepeats],
+  delays: [ifItRepeats],
   metrics: ['nsd_up'],
   check: checkControlChannel('NSD', nsdFacts, dnsIdsOf),
   alert: {

@@ -43,7 +43,7 @@ const listenersWithStaleTarget = (
 const ovnLoadBalancerDown = defineFault({
   name: 'OvnLoadBalancerDown',
   action: 'Start a backend of NAME',
-  settles: [afterAChange],
+  delays: [afterAChange],
   metrics: ['ovn_load_balancer_backends_online', 'lxd_load_balancer_backends_online'],
   check: {
     part: 'services',
@@ -99,7 +99,7 @@ function findInstance(
 const ovnBackendDown = defineFault({
   name: 'OvnBackendDown',
   action: 'Start the service of the backend(s) NAME',
-  settles: [afterAChange],
+  delays: [afterAChange],
   metrics: ['ovn_service_monitor_state', 'lxd_load_balancer_backend_state'],
   check: {
     part: 'network',

@@ -16,7 +16,7 @@ import { checkControlChannel, isOfOneProgram } from './programs.ts';
 const unboundDown = defineFault({
   name: 'UnboundDown',
   action: 'Restart NAME',
-  settles: [ifItRepeats],
+  delays: [ifItRepeats],
   metrics: ['unbound_up'],
   check: checkControlChannel('unbound', unboundFacts, dnsIdsOf),
   alert: {

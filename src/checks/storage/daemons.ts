@@ -15,7 +15,7 @@ import { duringAnOutage, evenIfStale, ifFresh } from './freshness.ts';
 const cephQuorumLost = defineFault({
   name: 'CephQuorumLost',
   action: 'Start the monitors of Ceph, or repair their network',
-  settles: [ifItRepeats],
+  delays: [ifItRepeats],
   metrics: ['rackwatch_ceph_quorum_state'],
   check: {
     part: 'storage',
@@ -79,7 +79,7 @@ function findLostQuorum(
 const cephDataStale = defineFault({
   name: 'CephDataStale',
   action: 'Check the managers of Ceph',
-  settles: [ifItRepeats],
+  delays: [ifItRepeats],
   metrics: ['rackwatch_ceph_data_fresh'],
   check: {
     part: 'storage',
@@ -135,7 +135,7 @@ function findStaleData(
 const cephMonitorDown = defineFault({
   name: 'CephMonitorDown',
   action: 'Start or repair the Ceph monitor(s) NAME',
-  settles: [ifItRepeats],
+  delays: [ifItRepeats],
   metrics: ['rackwatch_ceph_mon_in_quorum', 'rackwatch_ceph_mon_reachable'],
   check: {
     // Monitors answer rackwatch directly, even while the data from the managers is stale.
@@ -184,7 +184,7 @@ const cephFilesystemDown = defineFault({
   name: 'CephFilesystemDown',
   action: 'Start an MDS for NAME',
   // An MDS replays its journal after each start. Ceph needs half a minute to show that it lacks the OSDs for that.
-  settles: [ifItIsStuck(60)],
+  delays: [ifItIsStuck(60)],
   metrics: ['rackwatch_ceph_filesystem_ranks'],
   check: {
     part: 'storage',
@@ -244,7 +244,7 @@ const conflictTexts: Readonly<Record<string, string>> = {
 const cephManagersConflict = defineFault({
   name: 'CephManagersConflict',
   action: 'Check the managers of Ceph and their addresses',
-  settles: [
+  delays: [
     ifTwoSidesRepeat(({ subject }) =>
       subject.keys.includes('monitors_unreachable') ? [] : bothFrom(cephFacts, subject.keys[0] ?? ''),
     ),

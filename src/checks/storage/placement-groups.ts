@@ -86,7 +86,7 @@ const cephPgsInactive = defineFault({
   name: 'CephPgsInactive',
   action: 'Start the OSDs that are down',
   stableText: 'NAME does not serve all data',
-  settles: [ifItIsStuck(PEERING_SECONDS), afterAChange],
+  delays: [ifItIsStuck(PEERING_SECONDS), afterAChange],
   metrics: ['rackwatch_ceph_pool_pgs', 'rackwatch_ceph_pgs'],
   check: {
     part: 'storage',

@@ -27,7 +27,7 @@ const cephWritesStalled = defineFault({
   name: 'CephWritesStalled',
   action: 'Check the disks and the network of the OSDs',
   stableText: 'Ceph does not complete writes',
-  settles: [ifItLasts(maxBlockedSeconds)],
+  delays: [ifItLasts(maxBlockedSeconds)],
   limit: maxBlockedSeconds,
   check: { part: 'storage', counter: cephWrites, find: evenIfStale(findStall) },
   alert: {

@@ -67,7 +67,7 @@ const describeKept = (ageMs: number | undefined): Pick<Fault, 'details'> =>
 const rackwatchCollectorFailing = defineFault({
   name: 'RackwatchCollectorFailing',
   action: 'Find out with rackwatch doctor why a collector fails',
-  settles: [
+  delays: [
     onlyFor(([source]) => source === 'lxd' || source === 'incus', afterAChange),
     ifItRepeats,
     // A manager needs a moment to learn the host of a new OSD.

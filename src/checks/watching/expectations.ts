@@ -23,7 +23,7 @@ const expectedMissing = defineFault({
   name: 'ExpectedMissing',
   action: 'Restore NAME, or accept the removal',
   inputs: ['drive-list'],
-  settles: [onlyFor(([, , kind = '']) => ['gateway', 'link', 'target'].includes(kind), afterAChange)],
+  delays: [onlyFor(([, , kind = '']) => ['gateway', 'link', 'target'].includes(kind), afterAChange)],
   check: {
     part: 'watching',
     find: ({ facts, missing, targets }) =>

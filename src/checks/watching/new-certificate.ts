@@ -34,7 +34,7 @@ export const clusterCertificateChanged = defineFault({
   check: {
     part: 'watching',
     find: findNewCertificate,
-    lacksInput: awaitedIf((_previous, { targets }) => targets.some(({ isPending }) => isPending)),
+    lacksInput: awaitedIf((_previous, { targets }) => targets.some(({ awaitsFirstRead }) => awaitsFirstRead)),
   },
   alert: {
     file: 'rackwatch',

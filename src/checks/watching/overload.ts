@@ -15,7 +15,7 @@ const isStarved = ({ starvedAgeSeconds }: WatchedTarget): boolean => starvedAgeS
 
 /** For the `possibleCauses` of a read that has failed, or has not ended yet. */
 export const overloadOf = (target: WatchedTarget): readonly string[] =>
-  isStarved(target) || target.isPending ? [cpu.id] : [];
+  isStarved(target) || target.awaitsFirstRead ? [cpu.id] : [];
 
 function findOverload({ targets }: CheckInput): readonly Fault[] {
   const starved = targets.filter(isStarved);
@@ -37,7 +37,7 @@ function findOverload({ targets }: CheckInput): readonly Fault[] {
 export const rackwatchOverloaded = defineFault({
   name: 'RackwatchOverloaded',
   action: 'Raise the CPU limit of rackwatch, or relieve its host',
-  settles: [ifItRepeats],
+  delays: [ifItRepeats],
   check: {
     part: 'watching',
     find: findOverload,

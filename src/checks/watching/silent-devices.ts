@@ -7,7 +7,7 @@ import { findUnreachableTargets } from './unreachable.ts';
 const bmcSilent = defineFault({
   name: 'BmcSilent',
   action: 'Check the network of NAME',
-  settles: [ifItRepeats],
+  delays: [ifItRepeats],
   check: {
     part: 'hardware',
     find: findUnreachableTargets,
@@ -37,7 +37,7 @@ const bmcSilent = defineFault({
 const switchDown = defineFault({
   name: 'SwitchDown',
   action: 'Check the power and the management address of NAME',
-  settles: [ifItRepeats],
+  delays: [ifItRepeats],
   metrics: ['switch_up'],
   check: {
     part: 'network',

@@ -6,7 +6,7 @@ import { findUnreachableTargets } from './unreachable.ts';
 const ovnSilent = defineFault({
   name: 'OvnSilent',
   action: 'Check the database servers of OVN',
-  settles: [ifItRepeats],
+  delays: [ifItRepeats],
   check: {
     part: 'network',
     find: findUnreachableTargets,
@@ -31,7 +31,7 @@ const ovnSilent = defineFault({
 const ovnVswitchSilent = defineFault({
   name: 'OvnVswitchSilent',
   action: 'Check the database of Open vSwitch',
-  settles: [ifItRepeats],
+  delays: [ifItRepeats],
   check: {
     part: 'network',
     find: (context) =>

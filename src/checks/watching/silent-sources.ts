@@ -36,7 +36,7 @@ const silentTargets = findingsOfChecks(
 const ifAllAreSilent: SelectFindings = (findings, input) => {
   const targets = input.targets.filter(({ source }) => ['lxd', 'incus', 'ceph', 'ovn', 'frr'].includes(source));
   const mayAnswer = targets.some(
-    ({ isPending, source, up }) => isPending || (up && !(source === 'ceph' && areMonitorsSilent(input))),
+    ({ awaitsFirstRead, source, up }) => awaitsFirstRead || (up && !(source === 'ceph' && areMonitorsSilent(input))),
   );
   return mayAnswer || new Set(targets.map(({ source }) => source)).size < 2 ? [] : silentTargets(findings, input);
 };
@@ -69,7 +69,7 @@ const lacksOwnAlert = ({ keys: [source = '', target] }: Thing): boolean =>
 const targetSilent = defineFault({
   name: 'TargetSilent',
   action: 'Find out with rackwatch doctor why NAME cannot be read',
-  settles: [ifItRepeats],
+  delays: [ifItRepeats],
   check: {
     part: 'watching',
     lacksInput: untilDiscovered,
@@ -101,7 +101,7 @@ const isOfSilentServers = (finding: DatedFinding): boolean =>
 const clusterSilent = defineFault({
   name: 'ClusterSilent',
   action: 'Check the power and the network, then LXD or Incus',
-  settles: [ifItRepeats],
+  delays: [ifItRepeats],
   check: {
     part: 'members',
     lacksInput: untilVotersReturn,
@@ -136,7 +136,7 @@ const silentMembers: SelectFindings = (findings) =>
 const memberSilent = defineFault({
   name: 'MemberSilent',
   action: 'Check the daemon and the network of NAME',
-  settles: [ifItRepeats],
+  delays: [ifItRepeats],
   check: {
     part: 'members',
     find: allOf(findUnreachableTargets, findMemberFaults),
@@ -165,7 +165,7 @@ const memberSilent = defineFault({
 const cephSilent = defineFault({
   name: 'CephSilent',
   action: 'Check the monitors and managers of Ceph',
-  settles: [ifItRepeats],
+  delays: [ifItRepeats],
   check: {
     part: 'storage',
     find: findUnreachableTargets,
@@ -200,7 +200,7 @@ const frrAllRoutersSilent = defineFault({
     reports: findingsOfChecks('FrrRouterSilent'),
     isAboutReach: true,
     firesFor: (findings, { targets }) =>
-      targets.some(({ isPending, source, up }) => source === 'frr' && (up || isPending))
+      targets.some(({ awaitsFirstRead, source, up }) => source === 'frr' && (up || awaitsFirstRead))
         ? []
         : findings.filter(({ check }) => check === 'FrrRouterSilent'),
     summary: 'No router responds',
@@ -215,7 +215,7 @@ const frrAllRoutersSilent = defineFault({
 const frrRouterSilent = defineFault({
   name: 'FrrRouterSilent',
   action: 'Check NAME',
-  settles: [ifItRepeats],
+  delays: [ifItRepeats],
   check: {
     part: 'routing',
     find: findUnreachableTargets,

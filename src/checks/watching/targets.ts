@@ -30,7 +30,7 @@ export const toWatchedTarget =
       source,
       target,
       profile,
-      isPending: lastCycle === undefined || isOutdated === true,
+      awaitsFirstRead: lastCycle === undefined || isOutdated === true,
       ...(isOutdated && { isOutdated }),
       hasAnswered: snapshot !== undefined && profile.hasAnswered?.(snapshot.facts) === true,
       up: up && snapshot !== undefined,

@@ -32,8 +32,8 @@ function fixedWaitMsOf({ alert, name }: FaultDefinition, limits: Limits): number
 }
 
 /** The longest wait for a confirmation. `for` runs during this wait, but cannot end before it. */
-function confirmationMsOf({ settles = [] }: FaultDefinition, limits: Limits): number {
-  const seconds = settles.map(({ maxSeconds = 0 }) =>
+function confirmationMsOf({ delays = [] }: FaultDefinition, limits: Limits): number {
+  const seconds = delays.map(({ maxSeconds = 0 }) =>
     typeof maxSeconds === 'number' ? maxSeconds : limits.of(maxSeconds),
   );
   const longestMs = 1000 * Math.max(0, ...seconds);

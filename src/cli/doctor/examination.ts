@@ -41,7 +41,7 @@ export async function examine(
   const descriptions = await app.describe();
   const views = app.views();
   const facts = factsView(views);
-  const { hasSeen = () => false } = app.assessment.records.latest?.input ?? {};
+  const { hasSeen = () => false } = app.evaluator.records.latest?.input ?? {};
   const insightResults = await app.deriveInsights();
   const alerts = readShippedAlerts();
   const panels = readShippedPanels();

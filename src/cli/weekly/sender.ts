@@ -27,7 +27,7 @@ function activeTime(week: Week, postedAtMs: number) {
   return { startsAt: new Date(postedAtMs).toISOString(), endsAt: new Date(dueAt(week) + days * DAY_MS).toISOString() };
 }
 
-type Host = Pick<App, 'config' | 'log'> & { readonly assessment: Pick<App['assessment'], 'weeklyReport'> };
+type Host = Pick<App, 'config' | 'log'> & { readonly evaluator: Pick<App['evaluator'], 'weeklyReport'> };
 
 /** Posts the report of the last week to Alertmanager, if a receiver asks for it. */
 export class ReportSender {
@@ -57,8 +57,8 @@ export class ReportSender {
 
   /** Never rejects. A failure is logged once, and is a finding until it ends. */
   async sendIfDue(nowMs: number): Promise<void> {
-    const { assessment, log } = this.#app;
-    const status = assessment.weeklyReport;
+    const { evaluator, log } = this.#app;
+    const status = evaluator.weeklyReport;
     if (status.isSentByOther) return;
     const reason = await this.#send(nowMs).then(() => undefined, describeError);
     if (reason && reason !== status.error) log.warn({ reason }, 'cannot send the weekly report');

@@ -182,7 +182,7 @@ const toFindingResponse = (finding: DatedFinding): FindingResponse => ({
   cause: finding.cause && { check: finding.cause.check, thing: finding.cause.thing },
   acceptedUntilMs: finding.acceptedUntilMs,
   isAbsent: finding.isOutOfService,
-  isPending: finding.isPending,
+  isPending: finding.awaitsFirstRead,
   isUnconfirmed: finding.isUnconfirmed,
   lastReadAtMs: finding.oldEvidence?.readAtMs,
   isMaintenance: finding.isMaintenance,

@@ -10,12 +10,12 @@ import { timing } from '../timing.ts';
 export const hasJustPassed = ({ passedAtMs }: Pick<ProbeResult, 'passedAtMs'>, atMs: number): boolean =>
   passedAtMs !== undefined && atMs - passedAtMs < timing.instance.maxGap;
 
-/** Where the entries are stored, with a kind for each value of `hasLasted`. */
-export const lastingStore = { source: 'rackwatch', target: '', lasted: 'lasted', unproven: 'unproven' } as const;
+/** Where the entries are stored, with a kind for each value of `isEstablished`. */
+export const establishedStore = { source: 'rackwatch', target: '', lasted: 'lasted', unproven: 'unproven' } as const;
 
 /** What is known about the past of an instance, a port or an address. */
 export interface Entry {
-  readonly hasLasted: boolean;
+  readonly isEstablished: boolean;
   /** Since when it works. Undefined if it has not worked since it has failed or was released. */
   readonly sinceMs: number | undefined;
   readonly scope: string;
@@ -65,15 +65,15 @@ export function advance(known: Entry | undefined, subject: Subject, nowMs: numbe
 
 function advanceAge(known: Entry | undefined, subject: Subject, nowMs: number): Entry | undefined {
   const { ageMs, releasedAtMs = Number.NEGATIVE_INFINITY, scope = known?.scope ?? '', works } = subject;
-  const blank = { hasLasted: false, sinceMs: undefined, scope };
+  const blank = { isEstablished: false, sinceMs: undefined, scope };
   const isVoid = known && (known.scope !== scope || (known.sinceMs ?? Number.POSITIVE_INFINITY) < releasedAtMs);
   const entry = isVoid ? blank : known;
-  if (works === undefined || entry?.hasLasted) return entry;
+  if (works === undefined || entry?.isEstablished) return entry;
   if (!works) return blank;
   const sinceMs =
     ageMs === undefined ? (entry?.sinceMs ?? nowMs) : nowMs - Math.min(ageMs, timing.instance.established);
   return {
-    hasLasted: nowMs - sinceMs >= timing.instance.established,
+    isEstablished: nowMs - sinceMs >= timing.instance.established,
     sinceMs: Math.max(Math.round(sinceMs), releasedAtMs),
     scope,
   };
@@ -81,4 +81,4 @@ function advanceAge(known: Entry | undefined, subject: Subject, nowMs: number): 
 
 /** False for a thing without an entry, because earlier releases expect all that they have seen. */
 export const isUnproven = (hasSeen: HasSeen, name: string): boolean =>
-  hasSeen({ source: lastingStore.source, target: lastingStore.target, kind: lastingStore.unproven, name });
+  hasSeen({ source: establishedStore.source, target: establishedStore.target, kind: establishedStore.unproven, name });

@@ -39,7 +39,7 @@ export function withExpectations(facts: FactsView, past: Past, nowMs: number): F
     const mayHaveRun = () => (past.isFirstLook && instance.autostart) || past.hasHadAddress(instance);
     const hasRun = entry ? entry.sinceMs !== undefined : mayHaveRun();
     if (!hasRun && !stopReason && !isAway(instance.member, viewCluster(facts))) return { ...instance, isDormant: true };
-    return { ...instance, isExpected: entry?.hasLasted || hasRunForLong(instance) || past.hasServed(instance) };
+    return { ...instance, isExpected: entry?.isEstablished || hasRunForLong(instance) || past.hasServed(instance) };
   });
 }
 
@@ -53,20 +53,20 @@ function isUnexplained(instance: InstanceFacts, past: Past, facts: FactsView): b
   if (past.stoppedSince(instance) !== undefined) return past.wasUnexplained(instance);
   if (state !== 'stopped' || isAway(instance.member, viewCluster(facts)) || memberThatMoves(facts, instance))
     return false;
-  return hasLastedOrServed(instance, past);
+  return isEstablishedOrServing(instance, past);
 }
 
 type Run = Pick<Past, 'entryOf' | 'hasServed' | 'stoppedSince'>;
 
-function hasLastedOrServed(instance: InstanceFacts, past: Run): boolean {
+function isEstablishedOrServing(instance: InstanceFacts, past: Run): boolean {
   const entry = past.entryOf(instance);
   if (!entry || entry.scope !== (instance.uuid ?? entry.scope)) return false;
-  return entry.hasLasted || past.hasServed(instance);
+  return entry.isEstablished || past.hasServed(instance);
 }
 
 /** Whether a crash would have been reported at the last read. */
 export const wasExpectedToRun = (instance: InstanceFacts, past: Run): boolean =>
-  past.stoppedSince(instance) === undefined && hasLastedOrServed(instance, past);
+  past.stoppedSince(instance) === undefined && isEstablishedOrServing(instance, past);
 
 /** An evacuation leaves the same power state as an import. */
 export const isAway = (name: string, { maintenance = [], members = [] }: ClusterView): boolean =>

@@ -33,7 +33,7 @@ export interface Circumstances extends ProbeInput {
 
 /** Any stop restarts the hour that a port or an address needs, but only a long one ends what has lasted. */
 function releaseOf(name: string, instance: InstanceFacts, { entries, lastStopOf, longStopOf }: Circumstances): number {
-  const lastStop = entries.get(name)?.hasLasted ? undefined : lastStopOf(instance);
+  const lastStop = entries.get(name)?.isEstablished ? undefined : lastStopOf(instance);
   return Math.max(longStopOf(instance) ?? Number.NEGATIVE_INFINITY, lastStop ?? Number.NEGATIVE_INFINITY);
 }
 

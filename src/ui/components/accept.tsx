@@ -105,7 +105,7 @@ function isOfOutage({ verdict }: Page, findings: readonly DatedFinding[]): boole
 /** Accepts the faults of a card or a row. An effect that is worse than its cause needs an acceptance of its own. */
 export function Accept({ findings }: { readonly findings: readonly DatedFinding[] }) {
   const page = usePage();
-  const open = findings.filter((one) => mutedUntilOf(one) === undefined && !one.isPending && !one.isUnconfirmed);
+  const open = findings.filter((one) => mutedUntilOf(one) === undefined && !one.awaitsFirstRead && !one.isUnconfirmed);
   const byKey = new Map(open.map((finding) => [finding.key, finding]));
   const needsOwn = (finding: DatedFinding) => {
     const cause = finding.cause && byKey.get(findingKey(finding.cause));

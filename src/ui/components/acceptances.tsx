@@ -24,7 +24,7 @@ function listRows({ findings, verdict }: Page): readonly Row[] {
 
 function AcceptanceRow({ acceptance, finding }: Row) {
   const page = usePage();
-  const name = page.app.assessment.nameOfFault(acceptance) ?? acceptance.thing;
+  const name = page.app.evaluator.nameOfFault(acceptance) ?? acceptance.thing;
   return (
     <li>
       <Mark look="accepted" />

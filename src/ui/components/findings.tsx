@@ -4,7 +4,7 @@ import { groupBy } from '../../engine/list-at.ts';
 import { formatDuration } from '../../usage/format.ts';
 import { lookOf } from '../../verdict/incidents/states/looks.ts';
 import { adviceOf, needsAction } from '../../verdict/text/advice.ts';
-import type { Story } from '../../verdict/text/description.ts';
+import type { IncidentParts } from '../../verdict/text/description.ts';
 import { usePage } from '../context.ts';
 import { urlOf, urlOfThing } from '../urls.ts';
 import { Accept, EndAcceptance, MutedUntil } from './accept.tsx';
@@ -22,7 +22,13 @@ export const RunbookLink = ({ check }: { readonly check: string }) => (
 
 const MAX_COMMANDS = 5;
 
-export function Action({ causes, hint }: { readonly causes: Story['causes']; readonly hint: string | undefined }) {
+export function Action({
+  causes,
+  hint,
+}: {
+  readonly causes: IncidentParts['causes'];
+  readonly hint: string | undefined;
+}) {
   const { action, commands } = adviceOf(causes, hint);
   const isShown = commands.length > 0 && commands.length <= MAX_COMMANDS;
   return (

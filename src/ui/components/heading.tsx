@@ -40,7 +40,7 @@ export function Ranges({ dashboard }: { readonly dashboard?: Dashboard }) {
   return (
     <div class="choice">
       {rangeNames.map((name) =>
-        isInMemory(name) || visit.app.assessment.records.archive ? (
+        isInMemory(name) || visit.app.evaluator.records.archive ? (
           <Link to={urlOfRange(name)} aria-current={name === range ? 'true' : undefined}>
             {rangeLabels[name]}
           </Link>

@@ -29,7 +29,7 @@ const toPeriods = (spans: readonly Span[], endMs: number): readonly Period[] =>
 
 /** Prometheus has steps of minutes, so it only fills the time before rackwatch's own history. */
 function periodsOf({ app, atMs, monitoring }: Page, scope: HistoryScope): readonly Period[] {
-  const own = app.assessment.records.history.of(scope);
+  const own = app.evaluator.records.history.of(scope);
   const earlier = toPeriods(monitoring.history?.get(scope) ?? [], own[0]?.fromMs ?? atMs);
   return [...earlier, ...toPeriods(own, atMs)].filter(({ toMs }) => toMs > atMs - HISTORY_MS);
 }

@@ -42,7 +42,7 @@ import { instanceUrl } from '../urls.ts';
 
 export const networks: View = (page) => {
   const [rows, routers, switches, links] = [networkRows(page), routerRows(page), switchRows(page), linkRows(page)];
-  const ovn = ovnItems(page.facts, page.app.assessment.serverMembers);
+  const ovn = ovnItems(page.facts, page.app.evaluator.serverMembers);
   const body = (
     <>
       <Heading

@@ -70,7 +70,7 @@ function panel(page: Page, rack: Rack, id: string) {
 export const rack: View = (page) => {
   const { app, query } = page;
   const [part, without] = [query.get('part'), query.get('without')];
-  const picture = buildRack(page, app.assessment.serverMembers, part ?? '');
+  const picture = buildRack(page, app.evaluator.serverMembers, part ?? '');
   const members = [...(page.reboots?.keys() ?? [])];
   const choices = members.map((name) => (
     <Link

@@ -64,7 +64,7 @@ const MAX_LOSSES = 40;
 /** How many failures each component tolerates, and what the loss of a server or an OSD would break. */
 export function RedundancyTables() {
   const { app, onlyServer, result, states } = usePage();
-  const impact = impacts.get(result) ?? app.assessment.failureImpact(result.input);
+  const impact = impacts.get(result) ?? app.evaluator.failureImpact(result.input);
   impacts.set(result, impact);
   const rows = listRedundancy(impact.rows).filter(({ expected }) => !onlyServer || expected > 1);
   const { known, member_loss: members, osd_loss: osds, redundancy: atRisk } = predictNextFailure(impact);

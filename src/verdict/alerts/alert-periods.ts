@@ -27,7 +27,7 @@ export class AlertPeriods {
 
   update(findings: readonly DatedFinding[], input: CheckInput): void {
     const { nowMs } = input;
-    const isReading = findings.some(({ isPending }) => isPending);
+    const isReading = findings.some(({ awaitsFirstRead }) => awaitsFirstRead);
     const periods = new Map<string, AlertPeriod>();
     for (const [key, period] of this.#periods) {
       // A target that has not been read yet may still have the fault.
@@ -35,7 +35,7 @@ export class AlertPeriods {
       else if (Math.abs(nowMs - period.toMs) < timing.alert.keepPeriod) periods.set(key, period);
     }
     // Unconfirmed findings count, because their alert can already fire.
-    const current = findings.filter((one) => !one.isPending && mutedUntilOf(one) === undefined);
+    const current = findings.filter((one) => !one.awaitsFirstRead && mutedUntilOf(one) === undefined);
     for (const series of listAlertSeries(current, input)) {
       const { alert, labels } = series;
       const fault = definitions.get(alert);

@@ -4,7 +4,7 @@ import { type DatedFinding, findingKey } from '../../checks/finding.ts';
 import { allFindingsOf, findingsOf } from '../incidents/verdict.ts';
 import type { Outages } from '../outages/lifecycle.ts';
 import type { Evaluation } from '../records.ts';
-import type { Continuity } from '../state.ts';
+import type { EvaluatorState } from '../state.ts';
 import { AcceptedAlerts } from './accepted-alerts.ts';
 import { AlertPeriods } from './alert-periods.ts';
 import { type Diagnosis, listDiagnoses } from './diagnoses.ts';
@@ -20,7 +20,7 @@ export class Alerts {
   readonly #periods = new AlertPeriods();
   readonly #explained = new ExplainedAlerts();
   readonly #ofFindings = new FindingAlerts();
-  #latest: (Evaluation & Pick<Continuity, 'endedAlerts' | 'outages'>) | undefined;
+  #latest: (Evaluation & Pick<EvaluatorState, 'endedAlerts' | 'outages'>) | undefined;
 
   get openOutages(): Outages['open'] {
     return this.#latest?.outages.open ?? [];
@@ -33,7 +33,7 @@ export class Alerts {
   /** Also updates the outages and the ended alerts. @param previous the findings of the last verdict */
   update(
     { input, verdict }: Evaluation,
-    { endedAlerts, outages }: Continuity,
+    { endedAlerts, outages }: EvaluatorState,
     previous: readonly DatedFinding[],
   ): void {
     const series = listAlertSeries(findingsOf(verdict), input);

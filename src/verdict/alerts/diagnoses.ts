@@ -21,15 +21,17 @@ const MAX_LENGTH = 160;
 
 export function listDiagnoses({ input, verdict }: Evaluation): readonly Diagnosis[] {
   if (verdict.incidents.length === 0) return [];
-  const incidentOf = new Map(verdict.incidents.flatMap((one) => one.findings.map((finding) => [finding, one])));
-  const faults = [...incidentOf.keys()].filter(({ isPending, isUnconfirmed }) => !isPending && !isUnconfirmed);
+  const incidentOf = new Map(verdict.incidents.flatMap((item) => item.findings.map((finding) => [finding, item])));
+  const faults = [...incidentOf.keys()].filter(
+    ({ awaitsFirstRead, isUnconfirmed }) => !awaitsFirstRead && !isUnconfirmed,
+  );
   // An alert can report a copy of a finding, with other labels.
   const incidentByKey = new Map([...incidentOf].map(([{ key }, incident]) => [key, incident]));
   const series = listAlertSeries(faults, input);
   return series.flatMap(({ alert, findings, labels }) => {
     const silent = findings.find(({ silence }) => silence);
-    const own = findings.filter((one) => (silent ? one === silent : one.check === alert));
-    const [finding, ...others] = own.length > 0 ? own : findings;
+    const ofAlert = findings.filter((item) => (silent ? item === silent : item.check === alert));
+    const [finding, ...others] = ofAlert.length > 0 ? ofAlert : findings;
     const incident = finding && incidentByKey.get(finding.key);
     if (!incident) return [];
     const hasOneCause = others.every((other) => incidentByKey.get(other.key) === incident);

@@ -2,7 +2,7 @@ import { identityOf } from '../../checks/alert-series.ts';
 import type { DatedFinding } from '../../checks/finding.ts';
 import { faultsByName } from '../../checks/index.ts';
 import { timing } from '../../model/timing.ts';
-import { type Ending, Endings } from '../end-reasons.ts';
+import { type EndReason, EndReasons } from '../end-reasons.ts';
 import type { Evaluation } from '../records.ts';
 import { type Diagnosis, listDiagnoses } from './diagnoses.ts';
 import { type FindingSeries, keyOfSeries, selectSeries } from './series.ts';
@@ -13,15 +13,15 @@ interface Ended extends FindingSeries {
   readonly known: ReadonlySet<string>;
   /** Prometheus renders all annotations again when it takes over the reason, and some titles need this. */
   readonly diagnosis: Diagnosis | undefined;
-  readonly ending?: Ending | undefined;
+  readonly ending?: EndReason | undefined;
 }
 
-export type EndedAlert = Ended & { readonly ending: Ending };
+export type EndedAlert = Ended & { readonly ending: EndReason };
 
 export interface StoredEnd {
   readonly alert: string;
   readonly labels: FindingSeries['labels'];
-  readonly ending: Ending;
+  readonly ending: EndReason;
 }
 
 /** Follows the series of `rackwatch_alert` that have just ended, so that their closing messages can say why. */
@@ -69,7 +69,7 @@ export class EndedAlerts {
     this.#last = { exposed, evaluation };
     if (this.#ended.size === 0) return;
     // The sources show a repair one by one, so each update judges again.
-    const endings = new Endings(input, verdict);
+    const endings = new EndReasons(input, verdict);
     for (const [key, one] of this.#ended) {
       if (current.has(key) || input.nowMs - one.endedAtMs >= timing.alert.keepResolved) this.#ended.delete(key);
       else if (one.findings.length > 0) this.#ended.set(key, { ...one, ending: explain(one, endings) });
@@ -89,5 +89,5 @@ export class EndedAlerts {
   }
 }
 
-const explain = ({ fault, findings, known }: Ended, endings: Endings): Ending | undefined =>
+const explain = ({ fault, findings, known }: Ended, endings: EndReasons): EndReason | undefined =>
   endings.findMuting(findings) ?? endings.findRecovery(findings, fault.judgedAs ? 'any' : 'all', known);

@@ -2,7 +2,7 @@ import { type AlertSeries, followsFindings, preferOwn } from '../../checks/alert
 import type { FaultDefinition, RuleFileName } from '../../checks/definition.ts';
 import { faultsByName } from '../../checks/index.ts';
 import { timing } from '../../model/timing.ts';
-import type { Explain } from './inhibition.ts';
+import type { FindInhibition } from './inhibition.ts';
 
 export interface ExplainedSeries extends Pick<AlertSeries, 'alert' | 'labels'> {
   readonly file: RuleFileName;
@@ -25,7 +25,7 @@ export class ExplainedAlerts {
     for (const series of this.#series.values()) series.atMs += stepMs;
   }
 
-  update(all: readonly AlertSeries[], explain: Explain, nowMs: number): void {
+  update(all: readonly AlertSeries[], explain: FindInhibition, nowMs: number): void {
     const holds = new Map<string, number>();
     for (const { alert, findings, labels } of all) {
       const fault = faultsByName.get(alert);

@@ -5,11 +5,11 @@ import { durationMsOf, MINUTE_MS } from '../../engine/units.ts';
 import { timing } from '../../model/timing.ts';
 import type { Cover } from '../outages/outage.ts';
 import { prepareRebootTest } from '../reboots.ts';
-import { type Explain, type Explanation, prepareExplanations } from './inhibition.ts';
+import { type FindInhibition, type InhibitionReason, prepareInhibition } from './inhibition.ts';
 import { type FindingSeries, isFault, selectSeries } from './series.ts';
 
 export interface FindingAlert extends FindingSeries {
-  readonly explanation: Explanation | undefined;
+  readonly explanation: InhibitionReason | undefined;
 }
 
 interface Tracked extends FindingAlert {
@@ -39,7 +39,7 @@ export class FindingAlerts {
   }
 
   /** @returns a function that decides in the same way for the alerts with PromQL */
-  update(findings: readonly DatedFinding[], covers: ReadonlyMap<string, Cover>, input: CheckInput): Explain {
+  update(findings: readonly DatedFinding[], covers: ReadonlyMap<string, Cover>, input: CheckInput): FindInhibition {
     const { nowMs } = input;
     const pauseMs = nowMs - (this.#updatedAtMs ?? nowMs);
     const current = new Map([
@@ -47,7 +47,7 @@ export class FindingAlerts {
       ...this.#listUnrefuted(findings, input),
       ...selectSeries(findings, input),
     ]);
-    const explain = prepareExplanations([...current.values()], covers);
+    const explain = prepareInhibition([...current.values()], covers);
     const tracked = new Map<string, Tracked>();
     for (const [key, series] of current) {
       const last = this.#series.get(key);
@@ -74,7 +74,8 @@ export class FindingAlerts {
 
   /** The series whose targets a reload reads anew, or that were selected by facts which a failed read lacks. */
   #listUnrefuted(findings: readonly DatedFinding[], input: CheckInput): ReadonlyMap<string, FindingSeries> {
-    const isOld = ({ isPending, oldEvidence }: DatedFinding) => isPending || oldEvidence?.isExpired === false;
+    const isOld = ({ awaitsFirstRead, oldEvidence }: DatedFinding) =>
+      awaitsFirstRead || oldEvidence?.isExpired === false;
     const open = new Map(
       findings.filter((one) => (isOld(one) || isFault(one)) && !mutedUntilOf(one)).map((one) => [one.key, one]),
     );
@@ -98,7 +99,7 @@ const hasNotified = ({ fault, pendingMs }: Tracked, { limits }: CheckInput): boo
 /** A cause that comes and goes may never last for its own delay, and would restart that of its effect each time. */
 const MAX_OUTLIVED_CAUSES = 2;
 
-function followExplanation(found: Explanation | undefined, last: Tracked | undefined, nowMs: number) {
+function followExplanation(found: InhibitionReason | undefined, last: Tracked | undefined, nowMs: number) {
   const hasCause = found === 'cause';
   const outlivedCauses = (last?.outlivedCauses ?? 0) + Number(last?.hasCause === true && !found);
   const current = hasCause && outlivedCauses > MAX_OUTLIVED_CAUSES ? undefined : found;

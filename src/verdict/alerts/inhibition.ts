@@ -7,11 +7,11 @@ import type { Cover } from '../outages/outage.ts';
 import type { FindingSeries } from './series.ts';
 
 /** Why an alert needs no message of its own, the least certain first. `expected`: an outage is about to report it. */
-const explanations = ['expected', 'outage', 'cause', 'maintenance'] as const;
+const inhibitionReasons = ['expected', 'outage', 'cause', 'maintenance'] as const;
 
-export type Explanation = (typeof explanations)[number];
+export type InhibitionReason = (typeof inhibitionReasons)[number];
 
-export type Explain = (series: Omit<FindingSeries, 'value'>) => Explanation | undefined;
+export type FindInhibition = (series: Omit<FindingSeries, 'value'>) => InhibitionReason | undefined;
 
 const urgencyOf = ({ alert }: FaultDefinition): number =>
   ['none', 'info', 'warning', 'critical'].indexOf(alert.severity);
@@ -20,16 +20,16 @@ const urgencyOf = ({ alert }: FaultDefinition): number =>
 const rankFor = (finding: DatedFinding, fault: FaultDefinition): number =>
   4 * urgencyOf(fault) + 2 * Number(fault.judgedAs !== undefined) + Number(fault.name === finding.check);
 
-/** By the key of the finding. Planned work is no news, so its alerts stand for no others. */
-function findTellers(all: readonly FindingSeries[]) {
-  const tellers = new Map<string, { fault: FaultDefinition; finding: DatedFinding }>();
+/** By the key of the finding. Planned work is no newTriggers, so its alerts stand for no others. */
+function findPrimaryAlerts(all: readonly FindingSeries[]) {
+  const primaryAlerts = new Map<string, { fault: FaultDefinition; finding: DatedFinding }>();
   for (const { fault, findings } of all)
     for (const finding of findings.filter(({ planned }) => !planned)) {
-      const other = tellers.get(finding.key);
+      const other = primaryAlerts.get(finding.key);
       if (!other || rankFor(finding, fault) > rankFor(finding, other.fault))
-        tellers.set(finding.key, { fault, finding });
+        primaryAlerts.set(finding.key, { fault, finding });
     }
-  return tellers;
+  return primaryAlerts;
 }
 
 /**
@@ -37,7 +37,7 @@ function findTellers(all: readonly FindingSeries[]) {
  * another cause nor the server that it depends on, as for a link to an unknown peer.
  */
 function mayFollowAbsence(
-  { fault, findings, labels }: Parameters<Explain>[0],
+  { fault, findings, labels }: Parameters<FindInhibition>[0],
   absences: readonly DatedFinding[],
 ): boolean {
   if (!fault.alert.labels?.maintenance || fault.alert.labels.absent || labels['absent']) return false;
@@ -51,20 +51,20 @@ function mayFollowAbsence(
  * Decides which alerts notify. See "What is sent" in alerts/README.md.
  * @param covers how the outages report each finding, by its key
  */
-export function prepareExplanations(all: readonly FindingSeries[], covers: ReadonlyMap<string, Cover>): Explain {
-  const tellers = findTellers(all);
+export function prepareInhibition(all: readonly FindingSeries[], covers: ReadonlyMap<string, Cover>): FindInhibition {
+  const primaryAlerts = findPrimaryAlerts(all);
   const absences = all.filter(({ fault }) => absenceAlerts.includes(fault.name)).flatMap(({ findings }) => findings);
-  const isTold = (fault: FaultDefinition, finding: DatedFinding): boolean => {
-    const own = tellers.get(finding.key)?.fault ?? fault;
+  const hasPrimaryAlert = (fault: FaultDefinition, finding: DatedFinding): boolean => {
+    const own = primaryAlerts.get(finding.key)?.fault ?? fault;
     if (own !== fault && urgencyOf(own) >= urgencyOf(fault)) return true;
-    const cause = finding.cause && tellers.get(findingKey(finding.cause));
+    const cause = finding.cause && primaryAlerts.get(findingKey(finding.cause));
     if (!cause || (cause.finding.isEarlyWarning && finding.isOutOfService)) return false;
     return urgencyOf(cause.fault) >= urgencyOf(fault);
   };
-  const explain = (fault: FaultDefinition, finding: DatedFinding): Explanation | undefined => {
+  const explain = (fault: FaultDefinition, finding: DatedFinding): InhibitionReason | undefined => {
     const isCritical = fault.alert.severity === 'critical';
     if (finding.isMaintenance && hasFindings(fault) && !isCritical) return 'maintenance';
-    if (isTold(fault, finding)) return 'cause';
+    if (hasPrimaryAlert(fault, finding)) return 'cause';
     const cover = covers.get(finding.key);
     if (cover === 'expected') return cover;
     return cover === 'critical' || (cover && !isCritical) ? 'outage' : undefined;
@@ -78,6 +78,6 @@ export function prepareExplanations(all: readonly FindingSeries[], covers: Reado
     // An alert that sums findings up needs them all, so it is a part of the outage of each.
     if (fault.judgedAs && deciding.some(({ key }) => covers.get(key) === 'critical') && found.has(undefined))
       return 'outage';
-    return found.has(undefined) ? undefined : explanations.find((one) => found.has(one));
+    return found.has(undefined) ? undefined : inhibitionReasons.find((one) => found.has(one));
   };
 }

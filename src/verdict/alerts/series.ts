@@ -15,8 +15,15 @@ export const keyOfSeries = ({ fault, labels }: Pick<FindingSeries, 'fault' | 'la
   JSON.stringify([fault.name, labels]);
 
 /** Missing information raises no alert, except for the silence of a target, which is its reason. */
-export function isFault({ ifConfirmed, isPending, isSwitchedOff, oldEvidence, state, subject }: DatedFinding): boolean {
-  if (isPending || isSwitchedOff || oldEvidence?.isExpired) return false;
+export function isFault({
+  ifConfirmed,
+  awaitsFirstRead,
+  isSwitchedOff,
+  oldEvidence,
+  state,
+  subject,
+}: DatedFinding): boolean {
+  if (awaitsFirstRead || isSwitchedOff || oldEvidence?.isExpired) return false;
   return (ifConfirmed?.state ?? state) !== 'unknown' || subject.kind === 'target';
 }
 
@@ -26,9 +33,9 @@ export function selectSeries(all: readonly DatedFinding[], input: CheckInput): M
   const findings = all.filter(isFault);
   if (findings.length === 0) return series;
   const byCheck = groupBy(findings, ({ check }) => check);
-  for (const fault of faults.filter((one) => hasFindings(one) && !input.limits.isOff(one.name))) {
+  for (const fault of faults.filter((candidate) => hasFindings(candidate) && !input.limits.isOff(candidate.name))) {
     const selected = fault.alert.firesFor?.(findings, input) ?? byCheck.get(fault.name) ?? [];
-    for (const finding of selected.filter((one) => mutedUntilOf(one) === undefined))
+    for (const finding of selected.filter((candidate) => mutedUntilOf(candidate) === undefined))
       for (const [index, labels] of listLabels(fault, finding).entries()) {
         const key = keyOfSeries({ fault, labels });
         const entry = series.get(key) ?? { fault, labels, value: valueAt(finding, index), findings: [] };
@@ -48,8 +55,8 @@ function listLabels(fault: FaultDefinition, finding: DatedFinding): readonly Fin
   const isByThing = names.includes('thing');
   // Such a finding only makes a further part unknown.
   if (isByThing && state === 'unknown') return [];
-  return labelSetsOf(finding).map((own) => {
-    const values: Labels = isByThing ? { ...own, check, member, name, thing } : { member, ...own };
+  return labelSetsOf(finding).map((labelSet) => {
+    const values: Labels = isByThing ? { ...labelSet, check, member, name, thing } : { member, ...labelSet };
     return Object.fromEntries(names.map((label) => [label, values[label] ?? '']));
   });
 }

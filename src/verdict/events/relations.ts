@@ -32,7 +32,9 @@ export function markExplained(
   findings: readonly DatedFinding[],
 ): readonly SystemEvent[] {
   const faults = findings.filter(({ state }) => state === 'broken' || state === 'degraded');
-  const explained = new Set(events.filter((event) => !event.isExplained && faults.some((one) => concerns(event, one))));
+  const explained = new Set(
+    events.filter((event) => !event.isExplained && faults.some((fault) => concerns(event, fault))),
+  );
   return explained.size === 0
     ? events
     : events.map((event) => (explained.has(event) ? { ...event, isExplained: true } : event));

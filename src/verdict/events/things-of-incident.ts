@@ -40,9 +40,9 @@ function ofInstance(facts: FactsView, instance: InstanceFacts | undefined): read
 function ofNetwork(network: NetworkFacts | undefined, aclsOfNic: readonly string[] = []): readonly string[] {
   if (!network) return [];
   const { acls = [], name, project, uplink } = network;
-  const own = [
+  const ofNetwork = [
     thingId('network', project, name),
     ...[...acls, ...aclsOfNic].map((acl) => thingId('acl', project, acl)),
   ];
-  return uplink === undefined ? own : [...own, thingId('network', 'default', uplink)];
+  return uplink === undefined ? ofNetwork : [...ofNetwork, thingId('network', 'default', uplink)];
 }

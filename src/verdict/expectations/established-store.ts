@@ -2,7 +2,13 @@ import type { CheckInput } from '../../checks/check.ts';
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { type Memory, rememberNames } from '../../engine/memory.ts';
 import { isRunning } from '../../model/cluster-view.ts';
-import { advance, type Device, type Entry, instanceKey, lastingStore } from '../../model/established/established.ts';
+import {
+  advance,
+  type Device,
+  type Entry,
+  establishedStore,
+  instanceKey,
+} from '../../model/established/established.ts';
 import { type Past, wasExpectedToRun, withExpectations } from '../../model/established/stopped-instances.ts';
 import { listServing, listSubjects, mayExist } from '../../model/established/subjects.ts';
 import { instanceName, instancesByName, knownInstances } from '../../model/index-of-instances.ts';
@@ -23,7 +29,7 @@ interface Observed {
 }
 
 /** Adds to the facts what is known about the past of the stopped instances. */
-export function withLasting(memory: Memory, observed: Observed, reportsUnexplained: boolean): FactsView {
+export function withEstablished(memory: Memory, observed: Observed, reportsUnexplained: boolean): FactsView {
   const { facts, nowMs } = observed;
   const past = { ...readPast(memory, observed), reportsUnexplained };
   return withExpectations(withReminders(memory, facts, nowMs), past, nowMs);
@@ -35,18 +41,19 @@ function readPast(memory: Memory, { facts, hasSeen }: Observed): Omit<Past, 'rep
   return {
     stoppedSince: (instance: InstanceFacts) => stops.stoppedSince(instance),
     wasUnexplained: (instance: InstanceFacts) => stops.wasUnexplained(instance),
-    isFirstLook: !hasSeen({ ...lastingStore, ...LISTED }),
+    isFirstLook: !hasSeen({ ...establishedStore, ...LISTED }),
     entryOf(instance: InstanceFacts) {
       entries ??= readEntries(memory);
       return entries.get(instanceKey(instanceName(instance)));
     },
-    hasServed: (instance: InstanceFacts) => hasSeen({ ...lastingStore, kind: SERVING, name: instanceName(instance) }),
+    hasServed: (instance: InstanceFacts) =>
+      hasSeen({ ...establishedStore, kind: SERVING, name: instanceName(instance) }),
     hasHadAddress: (instance: InstanceFacts) => hasHadAnyAddress(facts, hasSeen, instance),
   };
 }
 
 /** Updates the entries after a read. */
-export function learnLasting(memory: Memory, observed: CheckInput, work: readonly PlannedWork[] = []): void {
+export function learnEstablished(memory: Memory, observed: CheckInput, work: readonly PlannedWork[] = []): void {
   const { facts, hasSeen, nowMs } = observed;
   if (!knownInstances(facts)) return;
   const past = work.length > 0 ? readPast(memory, observed) : undefined;
@@ -76,12 +83,17 @@ export function learnLasting(memory: Memory, observed: CheckInput, work: readonl
 function readEntries(memory: Memory): ReadonlyMap<string, Entry> {
   const entries = new Map<string, Entry>();
   const devices = memory.get(DEVICE);
-  for (const kind of [lastingStore.unproven, lastingStore.lasted])
+  for (const kind of [establishedStore.unproven, establishedStore.lasted])
     for (const [name, value] of memory.get(kind)) {
       const end = value.indexOf(' ');
       const sinceMs = end > 0 ? Number(value.slice(0, end)) : undefined;
       const device = parseDevice(devices.get(name));
-      entries.set(name, { hasLasted: kind === lastingStore.lasted, sinceMs, scope: value.slice(end + 1), device });
+      entries.set(name, {
+        isEstablished: kind === establishedStore.lasted,
+        sinceMs,
+        scope: value.slice(end + 1),
+        device,
+      });
     }
   return entries;
 }
@@ -96,11 +108,11 @@ function writeEntries(memory: Memory, entries: ReadonlyMap<string, Entry>): void
   const lasted = new Map<string, string>();
   const unproven = new Map<string, string>();
   const devices = new Map<string, string>();
-  for (const [name, { device, hasLasted, scope, sinceMs = '' }] of entries) {
-    (hasLasted ? lasted : unproven).set(name, `${sinceMs} ${scope}`);
+  for (const [name, { device, isEstablished, scope, sinceMs = '' }] of entries) {
+    (isEstablished ? lasted : unproven).set(name, `${sinceMs} ${scope}`);
     if (device) devices.set(name, `${device.instance} ${device.startedAt} ${device.settings}`);
   }
   memory.set(DEVICE, devices);
-  memory.set(lastingStore.lasted, lasted);
-  memory.set(lastingStore.unproven, unproven);
+  memory.set(establishedStore.lasted, lasted);
+  memory.set(establishedStore.unproven, unproven);
 }

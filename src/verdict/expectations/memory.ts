@@ -75,7 +75,9 @@ export class ThingMemory {
   readonly has: HasSeen = (thing) => this.#find(thing) !== undefined;
 
   readonly remembered: Remembered = (kind) =>
-    [...this.all()].filter((one) => one.kind === kind && one.missingSinceMs === undefined).map(({ name }) => name);
+    [...this.all()]
+      .filter((thing) => thing.kind === kind && thing.missingSinceMs === undefined)
+      .map(({ name }) => name);
 
   thingsOf(id: GroupId): Iterable<KnownThing> {
     return this.#groups.get(groupKey(id))?.values() ?? [];

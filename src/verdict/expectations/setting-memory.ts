@@ -43,12 +43,12 @@ export class SettingMemory {
   }
 
   findOutdated(facts: FactsView, views: readonly TargetView[]): readonly OutdatedSetting[] {
-    return findOutdatedSettings(facts, views, this.#values, this.#own.get(ADDRESS_OWNER));
+    return findOutdatedSettings(facts, views, this.#values, this.#ownMemory.get(ADDRESS_OWNER));
   }
 
   /** @param facts a result of `withActualRoles` */
   learn(facts: FactsView): void {
-    this.#own.set(ADDRESS_OWNER, learnOwners(facts, this.#values, this.#own.get(ADDRESS_OWNER)));
+    this.#ownMemory.set(ADDRESS_OWNER, learnOwners(facts, this.#values, this.#ownMemory.get(ADDRESS_OWNER)));
     for (const router of facts.of(frrFacts)) {
       const { peers = [] } = completeFacts(router);
       // A bgpd that is starting has no peers yet.
@@ -62,7 +62,7 @@ export class SettingMemory {
     }
   }
 
-  get #own(): Memory {
+  get #ownMemory(): Memory {
     return this.#memoryOf('rackwatch', '');
   }
 }

@@ -18,7 +18,7 @@ import { routeFaults } from '../../model/routes.ts';
 import type { ServerMembers } from '../../model/survival/server-members.ts';
 import { samplesOf } from '../../usage/samples.ts';
 import type { KnownThings } from '../expectations/expectations.ts';
-import type { Continuity } from '../state.ts';
+import type { EvaluatorState } from '../state.ts';
 
 type Insights = readonly ConfiguredInsight[];
 
@@ -46,7 +46,7 @@ export function createCheckInput(
   settings: InputSettings,
   views: readonly TargetView[],
   known: Known,
-  past: Continuity,
+  past: EvaluatorState,
 ): CheckInput {
   const { clusterValues, delivery, insights, limits, notMonitored, ownCertificates = [], profiles, setup } = settings;
   const { facts, nowMs } = known;

@@ -21,7 +21,9 @@ export function indexFaults(faults: Faults) {
   };
   let metricsByFault: ReadonlyMap<FaultDefinition, MetricNames> | undefined;
   const reads = (fault: FaultDefinition, metric: string) => {
-    metricsByFault ??= new Map(faults.map((one) => [one, metricNamesIn(expressionsOf(one).join('\n'))]));
+    metricsByFault ??= new Map(
+      faults.map((definition) => [definition, metricNamesIn(expressionsOf(definition).join('\n'))]),
+    );
     return metricsByFault.get(fault)?.has(metric);
   };
   return {

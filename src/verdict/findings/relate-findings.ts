@@ -3,13 +3,13 @@ import { type DatedFinding, type FindingId, findingKey, isCritical, isWorse } fr
 import { findEarlierFaults } from '../../checks/members/earlier-faults.ts';
 import type { Limits } from '../../checks/template.ts';
 import { type AcceptanceList, covers } from '../silences/acceptances/acceptance.ts';
-import type { Reach } from '../silences/planned-work/work-scope.ts';
+import type { WorkScope } from '../silences/planned-work/work-scope.ts';
 
 interface Past {
   readonly nowMs: number;
   readonly previousFindings: readonly DatedFinding[];
   /** Set while work is announced. */
-  readonly reach?: Reach | undefined;
+  readonly workScope?: WorkScope | undefined;
 }
 
 /** A fault that is switched off still links its cause to its effects, but is no root cause itself. */
@@ -19,7 +19,7 @@ export function relateFindings(
   past: Past,
   limits: Limits,
 ) {
-  const off = new Set(faults.filter((one) => one.isSwitchedOff || limits.isOff(one.check)).map(findingKey));
+  const off = new Set(faults.filter((fault) => fault.isSwitchedOff || limits.isOff(fault.check)).map(findingKey));
   const isOn = (finding: FindingId) => !off.has(findingKey(finding));
   const all = addCausesAndAcceptances(faults, acceptances, past);
   const switchedOff = all.filter((finding) => !isOn(finding));
@@ -40,7 +40,7 @@ function addCausesAndAcceptances(
   acceptances: AcceptanceList,
   past: Past,
 ): readonly DatedFinding[] {
-  const { nowMs, reach } = past;
+  const { nowMs, workScope } = past;
   const predatesMaintenance = findEarlierFaults(past);
   const find = (finding: DatedFinding, check: string | undefined) => {
     const acceptance = check === undefined ? undefined : acceptances.get(findingKey({ check, thing: finding.thing }));
@@ -51,7 +51,7 @@ function addCausesAndAcceptances(
     findOwn(finding) ?? (cause && !isWorseThanCause(finding, cause) ? findOwn(cause) : undefined);
   let causes = findCauses(findings, { predatesMaintenance });
   const isMuted = (finding: DatedFinding) =>
-    acceptanceOf(finding, causes.get(finding)) ?? reach?.ofFinding(causes.get(finding) ?? finding);
+    acceptanceOf(finding, causes.get(finding)) ?? workScope?.ofFinding(causes.get(finding) ?? finding);
   const muted = new Set(findings.filter(isMuted));
   if (muted.size > 0)
     causes = findCauses(findings, { predatesMaintenance, isAccepted: (finding) => muted.has(finding) });

@@ -28,8 +28,8 @@ export function addStartTimes(
     previous.flatMap(({ isUnconfirmed, key, state }) => (state === 'info' && !isUnconfirmed ? key : [])),
   );
   const confirmed = new Set(previous.filter(({ isUnconfirmed }) => !isUnconfirmed).map(({ key }) => key));
-  const doubts = previous.filter(
-    ({ isOutOfService, isPending, state }) => isPending || isOutOfService || state === 'unknown',
+  const unclear = previous.filter(
+    ({ isOutOfService, awaitsFirstRead, state }) => awaitsFirstRead || isOutOfService || state === 'unknown',
   );
   const worstByKey = new Map<string, DatedFinding>();
   for (const fault of faults) {
@@ -38,7 +38,7 @@ export function addStartTimes(
     if (existing && !isWorse(fault.state, existing.state)) continue;
     const known = fault.state !== 'info' && notes.has(key) ? undefined : (startTimes.get(key) ?? formerStart(fault));
     // Systems report starts that are too early: Incus reuses the warning of an earlier outage, for example.
-    const reported = fault.sinceMs && Math.max(fault.sinceMs, known ?? lastGoodReadMs(fault, doubts, past?.atMs));
+    const reported = fault.sinceMs && Math.max(fault.sinceMs, known ?? lastGoodReadMs(fault, unclear, past?.atMs));
     const sinceMs = (confirmed.has(key) ? known : undefined) ?? reported ?? known ?? nowMs;
     worstByKey.set(key, merge(fault, { key, sinceMs }));
   }
@@ -50,13 +50,15 @@ export function addStartTimes(
  */
 function lastGoodReadMs(
   { check, dependsOn = [], part, thing }: Finding,
-  doubts: readonly DatedFinding[],
+  unclear: readonly DatedFinding[],
   atMs = 0,
 ): number {
-  if (doubts.some((doubt) => doubt.isPending && doubt.part === part)) return 0;
-  const relevant = doubts.filter(
-    (doubt) =>
-      doubt.thing === thing || dependsOn.includes(doubt.thing) || (doubt.check === check && lacksCollector(doubt)),
+  if (unclear.some((earlier) => earlier.awaitsFirstRead && earlier.part === part)) return 0;
+  const relevant = unclear.filter(
+    (earlier) =>
+      earlier.thing === thing ||
+      dependsOn.includes(earlier.thing) ||
+      (earlier.check === check && lacksCollector(earlier)),
   );
   return Math.min(atMs, ...relevant.map(({ sinceMs }) => sinceMs));
 }
@@ -65,12 +67,12 @@ function lastGoodReadMs(
  * A cause that has just been confirmed began with its first sign: an effect that was seen shortly before, or another
  * absence of the same server. The history has that start too.
  */
-export function withFirstSigns(
+export function withEarliestStarts(
   findings: readonly DatedFinding[],
   previous: readonly DatedFinding[],
 ): readonly DatedFinding[] {
   const isSettled = (finding: DatedFinding) =>
-    !finding.cause && !finding.isUnconfirmed && !finding.isPending && affectsState(finding);
+    !finding.cause && !finding.isUnconfirmed && !finding.awaitsFirstRead && affectsState(finding);
   const causes = new Map(findings.map(({ cause, key }) => [key, cause && findingKey(cause)]));
   const earlierRoots = previous.filter(isSettled);
   const effects = groupBy(earlierRoots, ({ key }) => causes.get(key));
@@ -78,10 +80,16 @@ export function withFirstSigns(
   return findings.map((finding) => {
     // A failed read is only the reason why an older fault is unknown.
     if (!isSettled(finding) || finding.state === 'unknown' || finding.wait) return finding;
-    const signs = [...(effects.get(finding.key) ?? []), ...((isAbsence(finding) && absences.get(finding.thing)) || [])];
-    const sinceMs = signs
-      .filter((sign) => finding.sinceMs - sign.sinceMs <= timing.finding.sameEvent || (sign.planned && finding.planned))
-      .reduce((first, sign) => Math.min(first, sign.sinceMs), finding.sinceMs);
+    const forerunners = [
+      ...(effects.get(finding.key) ?? []),
+      ...((isAbsence(finding) && absences.get(finding.thing)) || []),
+    ];
+    const sinceMs = forerunners
+      .filter(
+        (forerunner) =>
+          finding.sinceMs - forerunner.sinceMs <= timing.finding.sameEvent || (forerunner.planned && finding.planned),
+      )
+      .reduce((first, forerunner) => Math.min(first, forerunner.sinceMs), finding.sinceMs);
     return sinceMs === finding.sinceMs ? finding : { ...finding, sinceMs };
   });
 }

@@ -25,12 +25,12 @@ const MAX_LOSSES = 10;
 const rankOf = ({ condition }: Pick<Loss, 'condition'>): number => losses.indexOf(condition);
 
 /** @param own the losses of one subject, oldest first. Only those with its worst condition are kept. */
-function addLoss(own: readonly Loss[], loss: Loss): readonly Loss[] {
-  const last = own.at(-1);
+function addLoss(ofSubject: readonly Loss[], loss: Loss): readonly Loss[] {
+  const last = ofSubject.at(-1);
   if (!last || rankOf(loss) < rankOf(last)) return [loss];
-  if (rankOf(loss) > rankOf(last)) return own;
-  if (!last.lasts && own.length < MAX_LOSSES) return [...own, loss];
-  return own.with(-1, { ...loss, fromMs: last.fromMs, durationMs: last.durationMs + loss.durationMs });
+  if (rankOf(loss) > rankOf(last)) return ofSubject;
+  if (!last.lasts && ofSubject.length < MAX_LOSSES) return [...ofSubject, loss];
+  return ofSubject.with(-1, { ...loss, fromMs: last.fromMs, durationMs: last.durationMs + loss.durationMs });
 }
 
 const toLosses = (affected: readonly Affected[]): readonly Loss[] =>
@@ -45,17 +45,17 @@ export function addAffected(
   earlier: readonly Affected[],
   { fromMs, observations, toMs }: Interval,
   held: readonly Observed[],
-  own: readonly Observed[],
+  ofSubject: readonly Observed[],
 ): readonly Affected[] {
-  if (!earlier.some(({ lasts }) => lasts) && own.length === 0) return earlier;
+  if (!earlier.some(({ lasts }) => lasts) && ofSubject.length === 0) return earlier;
   const all: Map<string, readonly Loss[]> = groupBy(toLosses(earlier), keyOfSubject);
   const add = ({ condition, kind, name }: Observed, durationMs: number) => {
     if (condition === 'up' || condition === 'stopped') return;
     const loss: Loss = { kind, name, condition, fromMs: toMs - durationMs, toMs, durationMs, lasts: true };
     all.set(keyOfSubject(loss), addLoss(all.get(keyOfSubject(loss)) ?? [], loss));
   };
-  if (toMs > fromMs) for (const one of held) add(one, toMs - fromMs);
-  for (const one of own) add(one, one.earlierMs ?? 0);
+  if (toMs > fromMs) for (const entry of held) add(entry, toMs - fromMs);
+  for (const entry of ofSubject) add(entry, entry.earlierMs ?? 0);
   const back = observations.filter(({ condition }) => condition === 'up' || condition === 'stopped');
   for (const key of back.map(keyOfSubject)) all.set(key, all.get(key)?.map(({ lasts: _, ...loss }) => loss) ?? []);
   return toGroups([...all.values()].flat());
@@ -64,16 +64,20 @@ export function addAffected(
 /** For two incidents that turn out to be one. A subject of both keeps the losses that are worse, or have begun first. */
 export function joinAffected(a: readonly Affected[] = [], b: readonly Affected[] = []): readonly Affected[] {
   const all = groupBy(toLosses(a), keyOfSubject);
-  for (const [key, own] of groupBy(toLosses(b), keyOfSubject)) {
-    const first = own[0] as Loss;
+  for (const [key, ofSubject] of groupBy(toLosses(b), keyOfSubject)) {
+    const first = ofSubject[0] as Loss;
     const other = all.get(key)?.[0];
-    if (!other || (rankOf(first) - rankOf(other) || first.fromMs - other.fromMs) < 0) all.set(key, own);
+    if (!other || (rankOf(first) - rankOf(other) || first.fromMs - other.fromMs) < 0) all.set(key, ofSubject);
   }
   return toGroups([...all.values()].flat());
 }
 
 const toGroups = (all: readonly Loss[]): readonly Affected[] =>
-  [...groupBy(all, (one) => [one.kind, one.condition, one.fromMs, one.toMs, one.durationMs, one.lasts].join()).values()]
+  [
+    ...groupBy(all, (entry) =>
+      [entry.kind, entry.condition, entry.fromMs, entry.toMs, entry.durationMs, entry.lasts].join(),
+    ).values(),
+  ]
     .map((group) => {
       const { name: _, ...loss } = group[0] as Loss;
       return { ...loss, names: group.map(({ name }) => name) };
@@ -81,4 +85,4 @@ const toGroups = (all: readonly Loss[]): readonly Affected[] =>
     .sort((a, b) => rankOf(a) - rankOf(b) || a.fromMs - b.fromMs);
 
 export const lossesOf = (affected: readonly Affected[] | undefined, { kind, name }: Subject): readonly Affected[] =>
-  affected?.filter((one) => one.kind === kind && one.names.includes(name)) ?? [];
+  affected?.filter((entry) => entry.kind === kind && entry.names.includes(name)) ?? [];

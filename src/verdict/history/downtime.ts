@@ -28,12 +28,12 @@ export function addDowntime(
     for (const loss of affected) {
       const periods = downtimeOf(loss, outages);
       for (const subject of loss.names.map((name) => ({ kind: loss.kind, name })).filter(isWanted)) {
-        const own = all.get(keyOfSubject(subject)) ?? { ...subject, periods: [] };
-        all.set(keyOfSubject(subject), own);
-        own.periods.push(...periods);
+        const downtime = all.get(keyOfSubject(subject)) ?? { ...subject, periods: [] };
+        all.set(keyOfSubject(subject), downtime);
+        downtime.periods.push(...periods);
       }
     }
-  for (const own of all.values()) addMissing(uptime, own, own.periods);
+  for (const downtime of all.values()) addMissing(uptime, downtime, downtime.periods);
   return uptime;
 }
 

@@ -52,8 +52,8 @@ const WRITE_INTERVAL_MS = 300_000;
 const MAX_LOST_SHARE = 0.05;
 
 function writeIntervalMs({ atMs, entries }: Past): number {
-  const lasting = entries.flatMap(({ outages = [] }) => outages).filter(({ toMs }) => toMs === Math.round(atMs));
-  return Math.min(WRITE_INTERVAL_MS, ...lasting.map(({ fromMs, toMs }) => MAX_LOST_SHARE * (toMs - fromMs)));
+  const ongoing = entries.flatMap(({ outages = [] }) => outages).filter(({ toMs }) => toMs === Math.round(atMs));
+  return Math.min(WRITE_INTERVAL_MS, ...ongoing.map(({ fromMs, toMs }) => MAX_LOST_SHARE * (toMs - fromMs)));
 }
 
 const historyFile = (stateFile: string): string => `${stateFile}.history`;

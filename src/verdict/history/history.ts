@@ -67,7 +67,7 @@ export class VerdictHistory {
     if (this.#gapFromMs !== undefined && nowMs - this.#gapFromMs > MIN_GAP_MS)
       for (const scope of this.#spans.keys()) this.#addState(scope, { state: 'unknown' }, this.#gapFromMs);
     this.#gapFromMs = undefined;
-    const isReading = findingsOf(verdict).some(({ isPending }) => isPending);
+    const isReading = findingsOf(verdict).some(({ awaitsFirstRead }) => awaitsFirstRead);
     const confirmed = verdict.allIncidents.filter(({ cause, state }) => !cause.isUnconfirmed || state === 'broken');
     // An incident that is gone after a restart was last seen before it.
     this.#log.update(confirmed, interval, isReading ? undefined : (this.#restoredAtMs ?? nowMs));

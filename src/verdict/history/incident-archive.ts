@@ -30,7 +30,7 @@ export class IncidentArchive {
 
   #append(ended: readonly LogEntry[]): void {
     const known = new Set(this.#written.map(versionOf));
-    const added = ended.filter((one) => !known.has(versionOf(one)));
+    const added = ended.filter((entry) => !known.has(versionOf(entry)));
     // An incident that spans a wrong date must not add all those weeks, which would displace the real ones.
     for (const weekMs of new Set([...this.#journal.weeks(), ...added.map(({ toMs = 0 }) => startOfWeek(toMs))])) {
       const within = added.filter((entry) => hasLastedIn(entry, { fromMs: weekMs, toMs: weekMs + 7 * DAY_MS }));

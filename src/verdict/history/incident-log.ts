@@ -75,9 +75,9 @@ export class IncidentLog {
       .sort()
       .join();
     if (servers !== this.#absences.servers) this.#absences = { servers, changedAtMs: interval.toMs };
-    const assigned = this.#assign(incidents.filter(({ cause }) => !cause.isPending));
+    const assigned = this.#assign(incidents.filter(({ cause }) => !cause.awaitsFirstRead));
     const effectOf = new Map(incidents.flatMap((incident) => incident.findings.map(({ key }) => [key, incident])));
-    for (const [open, own] of assigned) continueEntry(open, own, interval);
+    for (const [open, ofEntry] of assigned) continueEntry(open, ofEntry, interval);
     this.#open = this.#open.filter((open) => {
       if (assigned.has(open)) return true;
       addInterval(open, interval, [], false);
@@ -85,7 +85,7 @@ export class IncidentLog {
       const explaining = causeKeys.map((key) => effectOf.get(key)).find((incident) => incident !== undefined);
       // An effect that was seen before its cause leaves no entry. An older fault keeps its own.
       if (explaining && isSameEvent(fromMs, explaining) && explains(explaining, open.entry)) {
-        inheritOutages([...assigned].find(([, own]) => own.includes(explaining))?.[0], open.entry);
+        inheritOutages([...assigned].find(([, ofEntry]) => ofEntry.includes(explaining))?.[0], open.entry);
         return false;
       }
       if (explaining) return true;
@@ -141,9 +141,9 @@ export class IncidentLog {
     const { causeKeys: _, ...entry } = open.entry;
     const recent = this.#ended.filter((other) => (other.toMs ?? 0) > toMs - MAX_AGE_MS);
     let nameCount = 0;
-    this.#ended = [{ ...entry, toMs: Math.max(toMs, entry.fromMs) }, ...recent].slice(0, MAX_ENTRIES).map((one) => {
-      for (const { names } of one.affected ?? []) nameCount += names.length;
-      return one.affected && nameCount > MAX_NAMES && one.toMs !== toMs ? { ...one, affected: undefined } : one;
+    this.#ended = [{ ...entry, toMs: Math.max(toMs, entry.fromMs) }, ...recent].slice(0, MAX_ENTRIES).map((ended) => {
+      for (const { names } of ended.affected ?? []) nameCount += names.length;
+      return ended.affected && nameCount > MAX_NAMES && ended.toMs !== toMs ? { ...ended, affected: undefined } : ended;
     });
   }
 }
@@ -175,8 +175,8 @@ function continueEntry(open: OpenEntry, incidents: readonly Incident[], interval
   const causeKeys = incidents.slice(0, MAX_CAUSE_KEYS).map(({ key }) => key);
   open.hasAbsence ||= incidents.some(({ cause }) => isAbsence(cause));
   open.keys = new Set(incidents.flatMap(({ findings }) => findings.map(({ key }) => key)));
-  const own = interval.observations.filter(({ faults }) => faults?.some(({ key }) => open.keys.has(key)));
-  addInterval(open, interval, own, now.state === 'broken');
+  const ofEntry = interval.observations.filter(({ faults }) => faults?.some(({ key }) => open.keys.has(key)));
+  addInterval(open, interval, ofEntry, now.state === 'broken');
   const { affected, outages } = open.entry;
   // A system can report that the cause is older than its first effect.
   const starts = incidents.filter((incident) => isSameEvent(entry.fromMs, incident)).map(({ sinceMs }) => sinceMs);
@@ -185,24 +185,24 @@ function continueEntry(open: OpenEntry, incidents: readonly Incident[], interval
 }
 
 /** The outages and the losses get the same time, so an instance is only down within an outage. */
-function addInterval(open: OpenEntry, interval: Interval, own: readonly Observed[], isOutage: boolean): void {
-  const down = own.filter(({ condition }) => condition === 'down');
+function addInterval(open: OpenEntry, interval: Interval, ofEntry: readonly Observed[], isOutage: boolean): void {
+  const down = ofEntry.filter(({ condition }) => condition === 'down');
   const waitedMs = down.reduce((longest, { earlierMs = 0 }) => Math.max(longest, earlierMs), 0);
   open.entry = {
     ...open.entry,
     outages: extendOutages(open, interval, isOutage ? interval.toMs - waitedMs : undefined),
-    affected: addAffected(open.entry.affected ?? [], interval, open.held ?? [], own),
+    affected: addAffected(open.entry.affected ?? [], interval, open.held ?? [], ofEntry),
   };
   open.wasOutage = isOutage;
-  open.held = own;
+  open.held = ofEntry;
 }
 
-function inheritOutages(heir: OpenEntry | undefined, { affected, outages }: LogEntry): void {
-  if (!heir || !outages) return;
-  heir.entry = {
-    ...heir.entry,
-    outages: unite([...(heir.entry.outages ?? []), ...outages]),
-    affected: joinAffected(heir.entry.affected, affected),
+function inheritOutages(successor: OpenEntry | undefined, { affected, outages }: LogEntry): void {
+  if (!successor || !outages) return;
+  successor.entry = {
+    ...successor.entry,
+    outages: unite([...(successor.entry.outages ?? []), ...outages]),
+    affected: joinAffected(successor.entry.affected, affected),
   };
 }
 

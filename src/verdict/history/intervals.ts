@@ -53,20 +53,20 @@ export class Intervals {
     this.#lastMs = nowMs;
     const waitingMs = this.#waitingMs;
     this.#waitingMs = new Map();
-    this.observations = all.map((one): Observed => {
-      const { condition } = one;
-      const key = keyOfSubject(one);
+    this.observations = all.map((subjectState): Observed => {
+      const { condition } = subjectState;
+      const key = keyOfSubject(subjectState);
       if (condition === 'up' || condition === 'stopped') {
         this.#stopped.delete(key);
-        return { ...one, condition };
+        return { ...subjectState, condition };
       }
-      const hasOwnFault = one.faults?.some(({ cause, subject }) => subject.kind === 'instance' && !cause);
-      if (!hasOwnFault && this.#stopped.has(key)) return { ...one, condition: 'stopped', faults: [] };
+      const hasOwnFault = subjectState.faults?.some(({ cause, subject }) => subject.kind === 'instance' && !cause);
+      if (!hasOwnFault && this.#stopped.has(key)) return { ...subjectState, condition: 'stopped', faults: [] };
       const waitedMs = waitingMs.get(key);
       const earlierMs = waitedMs === undefined ? 0 : waitedMs + toMs - fromMs;
-      if (condition !== 'unconfirmed') return { ...one, condition, earlierMs };
+      if (condition !== 'unconfirmed') return { ...subjectState, condition, earlierMs };
       this.#waitingMs.set(key, earlierMs);
-      return { ...one, condition: 'unknown', faults: [] };
+      return { ...subjectState, condition: 'unknown', faults: [] };
     });
     return { fromMs, toMs, resumedAtMs: this.#resumedAtMs, observations: this.observations };
   }

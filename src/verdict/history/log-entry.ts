@@ -42,7 +42,7 @@ export function shiftEntry(entry: LogEntry, stepMs: number): LogEntry {
     ...entry,
     fromMs: shift(entry.fromMs),
     outages: entry.outages?.map(({ fromMs, toMs }) => ({ fromMs: shift(fromMs), toMs: shift(toMs) })),
-    affected: entry.affected?.map((one) => ({ ...one, fromMs: shift(one.fromMs), toMs: shift(one.toMs) })),
+    affected: entry.affected?.map((loss) => ({ ...loss, fromMs: shift(loss.fromMs), toMs: shift(loss.toMs) })),
   };
 }
 

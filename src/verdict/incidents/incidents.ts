@@ -3,11 +3,11 @@ import type { ClusterPart } from '../../engine/cluster-part.ts';
 import { groupBy, listAt } from '../../engine/list-at.ts';
 import { timing } from '../../model/timing.ts';
 import { faultKey } from '../text/clauses.ts';
-import { type Description, describeIncident, type Story } from '../text/description.ts';
+import { type Description, describeIncident, type IncidentParts } from '../text/description.ts';
 import { type Availability, isLostInstance } from './states/availability.ts';
 
 /** A finding without a cause, or equal ones that have caused one outage, together with all that follows from them. */
-export interface Incident extends Story, Description {
+export interface Incident extends IncidentParts, Description {
   /** The key of `cause`. */
   readonly key: string;
   /** The first of `causes`. */
@@ -43,9 +43,9 @@ export function listIncidents(
     for (const cause of new Set(causes)) listAt(losses, cause).push(loss);
   }
   const incidents: Incident[] = [];
-  for (const [cause, own] of groupBy(faults, (fault) => firstOf(rootOf(fault)))) {
-    const others = own.filter((fault) => fault !== cause && rootOf(fault) === fault);
-    incidents.push(toIncident([cause, ...others], own, losses.get(cause) ?? []));
+  for (const [cause, ofIncident] of groupBy(faults, (fault) => firstOf(rootOf(fault)))) {
+    const others = ofIncident.filter((fault) => fault !== cause && rootOf(fault) === fault);
+    incidents.push(toIncident([cause, ...others], ofIncident, losses.get(cause) ?? []));
   }
   return incidents.sort(worstIncidentFirst);
 }
@@ -86,14 +86,18 @@ function joinEqualCauses(
 const joinsWithoutEffect = ({ brief, check, cuts, state }: DatedFinding): boolean =>
   (state === 'broken' && cuts !== undefined) || (check === 'BgpSessionDown' && brief !== undefined);
 
-function toIncident(causes: Story['causes'], own: readonly DatedFinding[], losses: readonly Availability[]): Incident {
+function toIncident(
+  causes: IncidentParts['causes'],
+  ofIncident: readonly DatedFinding[],
+  losses: readonly Availability[],
+): Incident {
   const [cause] = causes;
-  const findings = own.toSorted(worstFirst);
+  const findings = ofIncident.toSorted(worstFirst);
   const roots = new Set(causes);
-  const story = { causes, effects: findings.filter((finding) => !roots.has(finding)), losses };
+  const parts = { causes, effects: findings.filter((finding) => !roots.has(finding)), losses };
   const ofCluster = findings.filter(({ part }) => part !== 'watching');
   const isOutage = losses.some(isLostInstance);
-  const acceptedUntilMs = findings.reduce((until, one) => Math.min(until, one.acceptedUntilMs ?? 0), Infinity);
+  const acceptedUntilMs = findings.reduce((until, finding) => Math.min(until, finding.acceptedUntilMs ?? 0), Infinity);
   return {
     key: cause.key,
     cause,
@@ -101,8 +105,8 @@ function toIncident(causes: Story['causes'], own: readonly DatedFinding[], losse
     state: isOutage ? 'broken' : worst((ofCluster.length > 0 ? ofCluster : findings).map(({ state }) => state)),
     isMaintenance: !isOutage && findings.every(({ isMaintenance }) => isMaintenance),
     acceptedUntilMs: acceptedUntilMs || undefined,
-    ...story,
-    ...describeIncident(story),
+    ...parts,
+    ...describeIncident(parts),
   };
 }
 
@@ -144,7 +148,7 @@ const findCoincident = ({ sinceMs }: Incident, all: readonly Incident[]): Incide
   all.find(
     ({ cause, findings, sinceMs: otherMs }) =>
       cause.subject.kind !== 'probe' &&
-      !cause.isPending &&
+      !cause.awaitsFirstRead &&
       !cause.isUnconfirmed &&
       findings.some(({ part }) => part !== 'watching') &&
       otherMs > sinceMs - timing.incident.effectLead &&

@@ -17,12 +17,12 @@ import type { Layer } from '../../model/layers.ts';
 import { describeMissingBmcs } from '../../model/not-verified/servers.ts';
 import { listVerified } from '../../model/verified.ts';
 import { relateFindings } from '../findings/relate-findings.ts';
-import { addStartTimes, withFirstSigns } from '../findings/start-times.ts';
+import { addStartTimes, withEarliestStarts } from '../findings/start-times.ts';
 import { type Acceptance, type AcceptanceList, isInForce } from '../silences/acceptances/acceptance.ts';
 import { addAcceptedIncidents } from '../silences/acceptances/incidents.ts';
 import { applyPlannedWork, type Judged, unplanned } from '../silences/planned-work/apply.ts';
 import type { PlannedWork } from '../silences/planned-work/work.ts';
-import { Reach } from '../silences/planned-work/work-scope.ts';
+import { WorkScope } from '../silences/planned-work/work-scope.ts';
 import { describeWithoutFaults, listUnjudgedAlerts } from '../text/caveats.ts';
 import { describeLostInstances } from '../text/description.ts';
 import { describeAcceptedOutages, describeIncidents, describeUnreadLayers, stateWord } from '../text/headline.ts';
@@ -127,13 +127,13 @@ export function computeVerdict(
     previous,
     nowMs,
   );
-  const reach = plannedWork.length > 0 ? new Reach(plannedWork, input) : undefined;
-  const related = relateFindings(faults, acceptances, { nowMs, previousFindings, reach }, input.limits);
+  const workScope = plannedWork.length > 0 ? new WorkScope(plannedWork, input) : undefined;
+  const related = relateFindings(faults, acceptances, { nowMs, previousFindings, workScope }, input.limits);
   const { availability, findings, states } = judgeThings(
-    withFirstSigns(related.findings, previousFindings),
+    withEarliestStarts(related.findings, previousFindings),
     input,
     { findings: previousFindings, availability: previous?.availability ?? [] },
-    reach,
+    workScope,
   );
   const incidents = listIncidents(findings, availability);
   const groups = groupIncidents(incidents);
@@ -174,11 +174,16 @@ export function computeVerdict(
 }
 
 /** Planned work comes last, because it only covers faults through which nothing else is lost. */
-function judgeThings(findings: readonly DatedFinding[], input: CheckInput, previous: Judged, reach: Reach | undefined) {
+function judgeThings(
+  findings: readonly DatedFinding[],
+  input: CheckInput,
+  previous: Judged,
+  workScope: WorkScope | undefined,
+) {
   const states = new States(input, findings);
   const availability = listAvailability({ input, findings, states }, previous.availability);
-  if (!reach) return { findings, availability, states };
-  const planned = applyPlannedWork(reach, { findings, availability }, previous.findings);
+  if (!workScope) return { findings, availability, states };
+  const planned = applyPlannedWork(workScope, { findings, availability }, previous.findings);
   return { ...planned, states: new States(input, planned.findings) };
 }
 

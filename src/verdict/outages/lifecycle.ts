@@ -3,19 +3,27 @@ import type { CheckInput } from '../../checks/check.ts';
 import { type DatedFinding, isAbsence } from '../../checks/finding.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { timing } from '../../model/timing.ts';
-import { Endings } from '../end-reasons.ts';
+import { EndReasons } from '../end-reasons.ts';
 import { findingsOf, type Verdict } from '../incidents/verdict.ts';
-import { listRebootSigns } from '../reboots.ts';
+import { listRebootFindings } from '../reboots.ts';
 import type { Evaluation } from '../records.ts';
 import { faultKey } from '../text/clauses.ts';
 import { readBootQueue } from './boot-queue.ts';
 import { followEnd } from './end-reason.ts';
-import { type Claim, isSameEvent, listClaims } from './match.ts';
+import { type Candidate, isSameEvent, listCandidates } from './match.ts';
 import type { Cover } from './outage.ts';
 import { isOpen, type Outage, restoreOutage, type StoredOutage, shiftOutage, storeOutage } from './outage.ts';
-import { assign, describe, followSigns, followStory, listOwnKeys, prepareDoubts, storyOf } from './progress.ts';
+import {
+  assign,
+  describe,
+  listOwnKeys,
+  mergedIncidentOf,
+  nextDescription,
+  nextTriggers,
+  prepareBlockers,
+} from './progress.ts';
 import { followReturn, isHiddenByReboot } from './returns.ts';
-import { awaitsProbe, indexDelays, isUrgent, keysOf, leaderOf, listUnconfirmedSigns } from './triggers.ts';
+import { awaitsProbe, indexDelays, isUrgent, keysOf, leaderOf, listUnconfirmedTriggers } from './triggers.ts';
 
 const READING = 'reading';
 const COMPLETE = 'complete';
@@ -28,7 +36,7 @@ export interface StoredOutages {
 
 type DelayOf = ReturnType<typeof indexDelays>;
 
-/** Decides which broken incidents are news, and follows each outage to its end. See README.md. */
+/** Decides which broken incidents are newTriggers, and follows each outage to its end. See README.md. */
 export class Outages {
   /** The oldest first, with those that have just ended. */
   all: Outage[];
@@ -64,47 +72,49 @@ export class Outages {
     this.#earlierWaits = this.#waits;
     this.#waits = new Map();
     const isReading =
-      findingsOf(verdict).some(({ isPending }) => isPending) && this.#ageOf(READING) < timing.startup.maxFirstRead;
+      findingsOf(verdict).some(({ awaitsFirstRead }) => awaitsFirstRead) &&
+      this.#ageOf(READING) < timing.startup.maxFirstRead;
     this.isComplete ||= !isReading && this.#ageOf(COMPLETE) >= timing.startup.confirmOutages;
     this.all = this.all.filter(({ endedAtMs = nowMs }) => nowMs - endedAtMs < timing.outage.keepResolved);
-    const unconfirmed = listUnconfirmedSigns(findingsOf(verdict));
+    const unconfirmed = listUnconfirmedTriggers(findingsOf(verdict));
     // A fault that has already waited for its check counts from the last update of that wait.
     for (const { sinceMs, thing } of unconfirmed)
       if (nowMs - sinceMs >= timing.outage.minCheckDelay) this.#waits.set(thing, nowMs);
     if (!isReading) for (const outage of this.open) followReturn(outage, { input, verdict });
     const queue = readBootQueue(findingsOf(verdict), input, (key) => this.#ageOf(key));
-    const claims = listClaims(verdict, queue, this.all, nowMs);
-    if (claims.length + unconfirmed.length + this.all.length === 0) return new Map();
+    const candidates = listCandidates(verdict, queue, this.all, nowMs);
+    if (candidates.length + unconfirmed.length + this.all.length === 0) return new Map();
     const delayOf = indexDelays(series, limits);
-    this.#confirm(claims, delayOf, { input, verdict });
-    const covers = this.#followAll({ input, verdict }, claims, !isReading);
-    const endings = new Endings(input, verdict);
+    this.#confirm(candidates, delayOf, { input, verdict });
+    const covers = this.#followAll({ input, verdict }, candidates, !isReading);
+    const endings = new EndReasons(input, verdict);
     for (const outage of this.all) followEnd(outage, endings, verdict);
     const imminent = unconfirmed.filter(
       ({ sinceMs, wait }) => Math.max(nowMs - sinceMs, wait?.afterMs ?? 0) < timing.outage.maxHoldBack,
     );
-    const expected = [...imminent, ...claims.flatMap((claim) => this.#listExpected(claim, delayOf))];
-    for (const { key } of [...expected, ...this.#holdWaiting(claims)]) covers.set(key, 'expected');
+    const expected = [...imminent, ...candidates.flatMap((candidate) => this.#listExpected(candidate, delayOf))];
+    for (const { key } of [...expected, ...this.#holdWaiting(candidates)]) covers.set(key, 'expected');
     return covers;
   }
 
   /** Returns the findings that a boot explains. Services get further time to come up after their instance has started. */
-  #holdWaiting(claims: readonly Claim[]): readonly DatedFinding[] {
-    const findings = claims.filter(({ isWaiting }) => isWaiting).flatMap(({ incident }) => incident.findings);
+  #holdWaiting(candidates: readonly Candidate[]): readonly DatedFinding[] {
+    const findings = candidates.filter(({ isWaiting }) => isWaiting).flatMap(({ incident }) => incident.findings);
     for (const { subject, thing } of findings)
       if (subject.kind !== 'instance') this.#waits.set(thing, this.#nowMs + timing.outage.serviceGrace);
     return findings;
   }
 
-  #followAll({ input, verdict }: Evaluation, claims: readonly Claim[], isRead: boolean): Map<string, Cover> {
+  #followAll({ input, verdict }: Evaluation, candidates: readonly Candidate[], isRead: boolean): Map<string, Cover> {
     const covers = new Map<string, Cover>();
-    const doubtsOf = prepareDoubts(verdict, claims);
-    const rebootSigns = listRebootSigns(findingsOf(verdict), input);
-    const claimsOf = new Map<Outage, Claim[]>();
-    for (const claim of claims) for (const outage of claim.outages) listAt(claimsOf, outage).push(claim);
+    const blockersOf = prepareBlockers(verdict, candidates);
+    const rebootFindings = listRebootFindings(findingsOf(verdict), input);
+    const candidatesOf = new Map<Outage, Candidate[]>();
+    for (const candidate of candidates)
+      for (const outage of candidate.outages) listAt(candidatesOf, outage).push(candidate);
     for (const outage of this.open) {
-      const isVisible = isRead && !isHiddenByReboot(outage, rebootSigns, input);
-      const reported = this.#follow(outage, claimsOf.get(outage) ?? [], doubtsOf(outage), isVisible);
+      const isVisible = isRead && !isHiddenByReboot(outage, rebootFindings, input);
+      const reported = this.#follow(outage, candidatesOf.get(outage) ?? [], blockersOf(outage), isVisible);
       for (const { key } of reported) covers.set(key, outage.isCritical ? 'critical' : (covers.get(key) ?? 'warning'));
     }
     return covers;
@@ -117,42 +127,53 @@ export class Outages {
     return this.#nowMs - sinceMs;
   }
 
-  #confirm(claims: readonly Claim[], delayOf: DelayOf, { input, verdict }: Evaluation): void {
-    const listLasting = (claim: Claim, usualMs: number) =>
-      claim.news.filter((sign) => this.#ageOf(sign.thing) >= (delayOf(leaderOf(sign, claim)) ?? usualMs));
+  #confirm(candidates: readonly Candidate[], delayOf: DelayOf, { input, verdict }: Evaluation): void {
+    const listDueTriggers = (candidate: Candidate, usualMs: number) =>
+      candidate.newTriggers.filter(
+        (trigger) => this.#ageOf(trigger.thing) >= (delayOf(leaderOf(trigger, candidate)) ?? usualMs),
+      );
     const areProbesPending = input.targets.some(
-      ({ isBeingRead, isPending, source }) => source === 'probes' && isPending && isBeingRead,
+      ({ isBeingRead, awaitsFirstRead, source }) => source === 'probes' && awaitsFirstRead && isBeingRead,
     );
-    for (const claim of claims) {
-      if (listLasting(claim, timing.outage.for).length === 0) continue;
+    for (const candidate of candidates) {
+      if (listDueTriggers(candidate, timing.outage.for).length === 0) continue;
       // After a pause or a reload, their first round decides between a warning and a page.
-      if (areProbesPending && !claim.isCardCritical) continue;
-      if (awaitsProbe(claim, input) && listLasting(claim, timing.outage.forWithProbe).length === 0) continue;
-      const together = claims.filter((other) => listLasting(other, 0).length > 0 && isSameEvent(claim, other));
-      const peers = claims.filter(({ card, isStop }) => card === claim.card && !isStop);
-      const outage = this.#joinWarning(claim, peers) ?? this.#begin(together, verdict);
+      if (areProbesPending && !candidate.isGroupCritical) continue;
+      if (awaitsProbe(candidate, input) && listDueTriggers(candidate, timing.outage.forWithProbe).length === 0)
+        continue;
+      const together = candidates.filter(
+        (other) => listDueTriggers(other, 0).length > 0 && isSameEvent(candidate, other),
+      );
+      const peers = candidates.filter(({ group, isStop }) => group === candidate.group && !isStop);
+      const outage = this.#joinWarning(candidate, peers) ?? this.#begin(together, verdict);
       followReturn(outage, { input, verdict });
-      outage.isCritical ||= isUrgent(storyOf(peers));
+      outage.isCritical ||= isUrgent(mergedIncidentOf(peers));
       for (const one of together) assign(one, outage);
     }
   }
 
   /** A second instance makes the outage of the first one critical, which is a message too. */
-  #joinWarning(claim: Claim, peers: readonly Claim[]): Outage | undefined {
+  #joinWarning(candidate: Candidate, peers: readonly Candidate[]): Outage | undefined {
     const warning = peers.flatMap(({ outages }) => outages).find(({ isCritical }) => !isCritical);
-    if (!warning || claim.outages.length > 0) return undefined;
-    const story = storyOf(peers.filter((peer) => peer === claim || peer.outages.includes(warning)));
-    warning.isCritical = isUrgent(story);
+    if (!warning || candidate.outages.length > 0) return undefined;
+    const mergedIncident = mergedIncidentOf(
+      peers.filter((peer) => peer === candidate || peer.outages.includes(warning)),
+    );
+    warning.isCritical = isUrgent(mergedIncident);
     if (!warning.isCritical) return undefined;
-    return Object.assign(warning, describe(story, [], this.#nowMs));
+    return Object.assign(warning, describe(mergedIncident, [], this.#nowMs));
   }
 
-  #begin(claims: readonly Claim[], verdict: Verdict): Outage {
-    const story = storyOf(claims);
-    const unclaimed = claims.filter(({ outages }) => outages.length === 0);
-    const leaders = (unclaimed.length > 0 ? unclaimed : claims).map(({ news }) => news[0] as DatedFinding);
+  #begin(candidates: readonly Candidate[], verdict: Verdict): Outage {
+    const mergedIncident = mergedIncidentOf(candidates);
+    const unmatched = candidates.filter(({ outages }) => outages.length === 0);
+    const leaders = (unmatched.length > 0 ? unmatched : candidates).map(
+      ({ newTriggers }) => newTriggers[0] as DatedFinding,
+    );
     const { member = '', sinceMs, thing } = leaders.reduce((a, b) => (a.thing < b.thing ? a : b));
-    const ageMs = claims.flatMap(({ news }) => news).reduce((max, sign) => Math.max(max, this.#ageOf(sign.thing)), 0);
+    const ageMs = candidates
+      .flatMap(({ newTriggers }) => newTriggers)
+      .reduce((max, trigger) => Math.max(max, this.#ageOf(trigger.thing)), 0);
     let id = thing;
     for (let number = 2; this.open.some((other) => other.id === id); number++) id = `${thing}#${number}`;
     // One of these may turn out to be the cause.
@@ -162,14 +183,14 @@ export class Outages {
     const outage: Outage = {
       id,
       member,
-      isCritical: isUrgent(story),
-      sinceMs: unclaimed.length > 0 ? storyOf(unclaimed).sinceMs : sinceMs,
+      isCritical: isUrgent(mergedIncident),
+      sinceMs: unmatched.length > 0 ? mergedIncidentOf(unmatched).sinceMs : sinceMs,
       growsUntilMs: this.#nowMs - ageMs + timing.outage.groupWindow,
-      seenSigns: new Map(),
+      seenTriggers: new Map(),
       signs: new Map(suspects.map((server) => [server.thing, this.#nowMs])),
       ...describe(
-        story,
-        claims.flatMap(({ outages }) => outages),
+        mergedIncident,
+        candidates.flatMap(({ outages }) => outages),
         this.#nowMs,
       ),
     };
@@ -178,36 +199,43 @@ export class Outages {
   }
 
   /** @returns the findings that the outage reports */
-  #follow(outage: Outage, claims: readonly Claim[], doubts: readonly DatedFinding[], isRead: boolean) {
-    const keys = new Set([...claims.flatMap((claim) => listOwnKeys(outage, claim)), ...doubts.flatMap(keysOf)]);
-    followSigns(outage, keys, this.#nowMs, isRead);
-    for (const sign of claims.flatMap(({ signs }) => signs))
-      if (keys.has(sign.thing)) outage.seenSigns.set(sign.key, sign);
+  #follow(outage: Outage, candidates: readonly Candidate[], blockers: readonly DatedFinding[], isRead: boolean) {
+    const keys = new Set([
+      ...candidates.flatMap((candidate) => listOwnKeys(outage, candidate)),
+      ...blockers.flatMap(keysOf),
+    ]);
+    nextTriggers(outage, keys, this.#nowMs, isRead);
+    for (const trigger of candidates.flatMap(({ signs }) => signs))
+      if (keys.has(trigger.thing)) outage.seenTriggers.set(trigger.key, trigger);
     if (outage.endedAtMs !== undefined) return [];
-    const told = claims.filter(({ news, outages }) => news.length === 0 && outages.at(-1) === outage);
-    if (told.length > 0 && isRead) {
-      const story = storyOf(told);
-      const others = told.flatMap(({ outages }) => outages.slice(0, -1));
-      followStory(outage, story, others, this.#nowMs);
-      const isUntold = !others.some(({ isCritical }) => isCritical);
+    const alreadyNotified = candidates.filter(
+      ({ newTriggers, outages }) => newTriggers.length === 0 && outages.at(-1) === outage,
+    );
+    if (alreadyNotified.length > 0 && isRead) {
+      const mergedIncident = mergedIncidentOf(alreadyNotified);
+      const others = alreadyNotified.flatMap(({ outages }) => outages.slice(0, -1));
+      nextDescription(outage, mergedIncident, others, this.#nowMs);
+      const isFirstPage = !others.some(({ isCritical }) => isCritical);
       outage.isCritical ||=
-        isUntold && isUrgent(story) && this.#ageOf(`critical ${outage.id}`) >= timing.outage.escalateFor;
+        isFirstPage && isUrgent(mergedIncident) && this.#ageOf(`critical ${outage.id}`) >= timing.outage.escalateFor;
     }
-    const findings = claims.flatMap(({ incident }) => incident.findings);
-    return [...doubts, ...findings.filter(({ isMaintenance }) => !isMaintenance)];
+    const findings = candidates.flatMap(({ incident }) => incident.findings);
+    return [...blockers, ...findings.filter(({ isMaintenance }) => !isMaintenance)];
   }
 
   /**
    * The new signs that become an outage if they last. Their alerts must not get ahead of it. While the outage waits for
    * a delay of the owner, other alerts keep their own.
    */
-  #listExpected(claim: Claim, delayOf: DelayOf): readonly DatedFinding[] {
-    return claim.news.filter((sign) => {
-      const leader = leaderOf(sign, claim);
-      const ageMs = this.#ageOf(sign.thing);
-      const hasWaitedForBoot = ageMs < 0 || sign.mayBeRequested;
-      const isNew = hasWaitedForBoot || this.#nowMs - ageMs - sign.sinceMs < timing.outage.groupWindow;
-      return isNew && !sign.isMaintenance && (delayOf(leader) === undefined || faultKey(sign) === faultKey(leader));
+  #listExpected(candidate: Candidate, delayOf: DelayOf): readonly DatedFinding[] {
+    return candidate.newTriggers.filter((trigger) => {
+      const leader = leaderOf(trigger, candidate);
+      const ageMs = this.#ageOf(trigger.thing);
+      const hasWaitedForBoot = ageMs < 0 || trigger.mayBeRequested;
+      const isNew = hasWaitedForBoot || this.#nowMs - ageMs - trigger.sinceMs < timing.outage.groupWindow;
+      return (
+        isNew && !trigger.isMaintenance && (delayOf(leader) === undefined || faultKey(trigger) === faultKey(leader))
+      );
     });
   }
 

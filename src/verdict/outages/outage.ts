@@ -1,9 +1,9 @@
 import type { DatedFinding } from '../../checks/finding.ts';
 import { timing } from '../../model/timing.ts';
-import type { Ending } from '../end-reasons.ts';
+import type { EndReason } from '../end-reasons.ts';
 import type { OutageTexts } from '../text/outage-texts.ts';
 
-/** What the owner is told once: a confirmed incident in which clients have lost something. See README.md. */
+/** What the owner is alreadyNotified once: a confirmed incident in which clients have lost something. See README.md. */
 export interface Outage {
   /** A thing, so that replicas choose the same one, and a silence cannot cover an unrelated outage. It never changes. */
   readonly id: string;
@@ -14,18 +14,18 @@ export interface Outage {
   sinceMs: number;
   /** Faults that begin until then belong to the same event. */
   growsUntilMs: number;
-  /** Set while it has no sign. */
+  /** Set while it has no trigger. */
   endedAtMs?: number | undefined;
   /** Why it has ended, if rackwatch knows. */
-  ending?: Ending | undefined;
-  /** Each sign that this process has seen, by the key of its finding. It is not stored. */
-  readonly seenSigns: Map<string, DatedFinding>;
+  ending?: EndReason | undefined;
+  /** Each trigger that this process has seen, by the key of its finding. It is not stored. */
+  readonly seenTriggers: Map<string, DatedFinding>;
   /** The keys of its signs, each with the time at which it has ended. */
   readonly signs: Map<string, number | undefined>;
   /** Set if it reports failed servers. */
   absence?: Absence | undefined;
 
-  // The rest is from the last time that its card was taken over.
+  // The rest is from the last time that its group was taken over.
   texts: OutageTexts;
   describedAtMs: number;
   /** Ids of things. */
@@ -49,9 +49,10 @@ export interface Absence {
 export const isOpen = ({ endedAtMs }: Outage, nowMs: number): boolean =>
   nowMs - (endedAtMs ?? nowMs) < timing.outage.keepFiringFor;
 
-export const hasLiveSign = ({ signs }: Outage, key: string): boolean => signs.has(key) && signs.get(key) === undefined;
+export const hasLiveTrigger = ({ signs }: Outage, key: string): boolean =>
+  signs.has(key) && signs.get(key) === undefined;
 
-export const storeOutage = ({ seenSigns: _, ...outage }: Outage) => ({
+export const storeOutage = ({ seenTriggers: _, ...outage }: Outage) => ({
   ...outage,
   signs: [...outage.signs].map(([key, endedAtMs]) => ({ key, endedAtMs })),
   causes: [...outage.causes],
@@ -64,8 +65,8 @@ export type StoredOutage = ReturnType<typeof storeOutage>;
 export function restoreOutage(stored: StoredOutage, findings: readonly DatedFinding[]): Outage {
   const signs = new Map(stored.signs.map(({ endedAtMs, key }) => [key, endedAtMs]));
   const own = findings.filter(({ silence, state, thing }) => signs.has(thing) && (state === 'broken' || silence));
-  const seenSigns = new Map(own.map((sign) => [sign.key, sign]));
-  return { ...stored, signs, seenSigns, causes: new Set(stored.causes), lost: new Set(stored.lost) };
+  const seenTriggers = new Map(own.map((trigger) => [trigger.key, trigger]));
+  return { ...stored, signs, seenTriggers, causes: new Set(stored.causes), lost: new Set(stored.lost) };
 }
 
 export function shiftOutage(outage: Outage, stepMs: number): void {

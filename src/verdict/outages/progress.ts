@@ -5,44 +5,49 @@ import { type Incident, mergeIncidents } from '../incidents/incidents.ts';
 import { isLostInstance } from '../incidents/states/availability.ts';
 import { findingsOf, type Verdict } from '../incidents/verdict.ts';
 import { textsOf } from '../text/outage-texts.ts';
-import { type Claim, knows } from './match.ts';
-import { hasLiveSign, type Outage } from './outage.ts';
+import { type Candidate, knows } from './match.ts';
+import { hasLiveTrigger, type Outage } from './outage.ts';
 import { hasReturned } from './returns.ts';
-import { isGrave, isServerSign, keysOf } from './triggers.ts';
+import { isMajor, isServerTrigger, keysOf } from './triggers.ts';
 
 /* How an open outage follows its incidents. */
 
 const MAX_ALIASES = 100;
 
-/** Makes the news of an incident a part of the outage. */
-export function assign(claim: Claim, outage: Outage): void {
-  const { outages, signs } = claim;
-  const own = signs.filter((sign) => !predates(sign, claim, outage) && !outages.some((old) => knows(old, sign)));
+/** Makes the newTriggers of an incident a part of the outage. */
+export function assign(candidate: Candidate, outage: Outage): void {
+  const { outages, signs } = candidate;
+  const own = signs.filter(
+    (trigger) => !predates(trigger, candidate, outage) && !outages.some((old) => knows(old, trigger)),
+  );
   for (const key of own.flatMap(keysOf)) outage.signs.set(key, undefined);
   if (!outages.includes(outage)) outages.push(outage);
-  claim.news = [];
+  candidate.newTriggers = [];
 }
 
 /** The keys of the signs that belong to this outage, and not to another one of the same incident. */
-export function listOwnKeys(outage: Outage, claim: Claim): readonly string[] {
-  const { incident, news, outages, signs } = claim;
-  if (news.length > 0) return signs.flatMap(keysOf).filter((key) => hasLiveSign(outage, key));
-  const heir = outages.find(({ causes }) => causes.has(incident.cause.thing)) ?? outages.at(-1);
-  const isOwn = (sign: DatedFinding) => {
-    if (outages.some((other) => knows(other, sign))) return knows(outage, sign);
-    if (isGrave(sign)) return outage === outages.at(-1);
-    return outage === heir && !predates(sign, claim, outage);
+export function listOwnKeys(outage: Outage, candidate: Candidate): readonly string[] {
+  const { incident, newTriggers, outages, signs } = candidate;
+  if (newTriggers.length > 0) return signs.flatMap(keysOf).filter((key) => hasLiveTrigger(outage, key));
+  const successor = outages.find(({ causes }) => causes.has(incident.cause.thing)) ?? outages.at(-1);
+  const isOwn = (trigger: DatedFinding) => {
+    if (outages.some((other) => knows(other, trigger))) return knows(outage, trigger);
+    if (isMajor(trigger)) return outage === outages.at(-1);
+    return outage === successor && !predates(trigger, candidate, outage);
   };
   return signs.filter(isOwn).flatMap(keysOf);
 }
 
 /** An instance that was stopped before its server has failed does not keep the outage open. */
-const predates = (sign: DatedFinding, { signs }: Claim, { sinceMs }: Outage): boolean =>
-  sign.subject.kind === 'instance' && sign !== signs[0] && sign.sinceMs < sinceMs;
+const predates = (trigger: DatedFinding, { signs }: Candidate, { sinceMs }: Outage): boolean =>
+  trigger.subject.kind === 'instance' && trigger !== signs[0] && trigger.sinceMs < sinceMs;
 
 /** Returns a function that lists the findings because of which the end of an outage is not proved. */
-export function prepareDoubts(verdict: Verdict, claims: readonly Claim[]): (outage: Outage) => readonly DatedFinding[] {
-  const signs = new Set(claims.flatMap((claim) => claim.signs));
+export function prepareBlockers(
+  verdict: Verdict,
+  candidates: readonly Candidate[],
+): (outage: Outage) => readonly DatedFinding[] {
+  const signs = new Set(candidates.flatMap((candidate) => candidate.signs));
   const others = findingsOf(verdict).filter(
     (one) => !signs.has(one) && !one.isMaintenance && one.acceptedUntilMs === undefined,
   );
@@ -52,7 +57,7 @@ export function prepareDoubts(verdict: Verdict, claims: readonly Claim[]): (outa
   return (outage) => {
     const isNoneBack = outage.lost.size > 0 && [...outage.lost].every((name) => missing.has(name));
     return [...outage.signs.keys()]
-      .filter((key) => hasLiveSign(outage, key))
+      .filter((key) => hasLiveTrigger(outage, key))
       .flatMap((key) => byThing.get(key) ?? [])
       .filter((finding) => mayBeBroken(finding) || (isNoneBack && finding.state === 'degraded'));
   };
@@ -63,7 +68,7 @@ const mayBeBroken = ({ ifConfirmed, oldEvidence, state, subject }: DatedFinding)
   (state === 'unknown' && (oldEvidence !== undefined || ['server', 'instance', 'target'].includes(subject.kind)));
 
 /** @param mayEnd false while some targets have not been read */
-export function followSigns(outage: Outage, keys: ReadonlySet<string>, nowMs: number, mayEnd: boolean): void {
+export function nextTriggers(outage: Outage, keys: ReadonlySet<string>, nowMs: number, mayEnd: boolean): void {
   const { signs } = outage;
   for (const key of keys) signs.set(key, undefined);
   if (keys.size > 0) outage.endedAtMs = undefined;
@@ -78,37 +83,46 @@ export function followSigns(outage: Outage, keys: ReadonlySet<string>, nowMs: nu
   outage.growsUntilMs = Math.min(outage.growsUntilMs, nowMs);
 }
 
-/** The card of these incidents. One that an earlier outage has reported does not lead. */
-export function storyOf(claims: readonly Claim[]): Incident {
-  const sorted = claims.toSorted((a, b) => a.outages.length - b.outages.length);
-  return { ...mergeIncidents(sorted.map(({ incident }) => incident)), coincident: sorted[0]?.card.coincident };
+/** The group of these incidents. One that an earlier outage has reported does not lead. */
+export function mergedIncidentOf(candidates: readonly Candidate[]): Incident {
+  const sorted = candidates.toSorted((a, b) => a.outages.length - b.outages.length);
+  return { ...mergeIncidents(sorted.map(({ incident }) => incident)), coincident: sorted[0]?.group.coincident };
 }
 
 /** @param others the outages that these incidents continue too */
-export function describe(story: Incident, others: readonly Outage[], nowMs: number) {
+export function describe(mergedIncident: Incident, others: readonly Outage[], nowMs: number) {
   const taken = new Set([...new Set(others)].flatMap(({ causes }) => [...causes]));
-  const causes = story.findings.filter(
+  const causes = mergedIncident.findings.filter(
     ({ cause, isMaintenance, thing }) => !cause && !isMaintenance && !taken.has(thing),
   );
-  const candidates = [...story.findings.filter(isGrave), ...causes, ...story.findings];
+  const candidates = [...mergedIncident.findings.filter(isMajor), ...causes, ...mergedIncident.findings];
   return {
-    texts: textsOf(story),
+    texts: textsOf(mergedIncident),
     describedAtMs: nowMs,
     causes: new Set(causes.map(({ thing }) => thing)),
     aliases: [...new Set(candidates.map(({ thing }) => thing))].slice(0, MAX_ALIASES),
-    lost: new Set(story.losses.filter(isLostInstance).map(({ name }) => name)),
+    lost: new Set(mergedIncident.losses.filter(isLostInstance).map(({ name }) => name)),
   };
 }
 
 /** The sources see a repair one by one, so a new title has to last. "Resolved" then has that of the outage. */
-export function followStory(outage: Outage, story: Incident, others: readonly Outage[], nowMs: number): void {
+export function nextDescription(
+  outage: Outage,
+  mergedIncident: Incident,
+  others: readonly Outage[],
+  nowMs: number,
+): void {
   // A new text sends no notification, so it would hide a fault that the boot has left. But early in an outage, a dead
   // member can turn out to be the reason why the cluster was silent.
-  if (hasReturned(outage) && !(isServerSign(story.cause) && nowMs - outage.sinceMs < timing.outage.groupWindow)) return;
+  if (
+    hasReturned(outage) &&
+    !(isServerTrigger(mergedIncident.cause) && nowMs - outage.sinceMs < timing.outage.groupWindow)
+  )
+    return;
   // What has happened to each server only shows when they answer again.
-  if (story.cause.silence === 'total') outage.growsUntilMs = nowMs + timing.outage.clusterBoot;
-  const next = describe(story, others, nowMs);
-  const things = new Set(story.findings.map(({ thing }) => thing));
+  if (mergedIncident.cause.silence === 'total') outage.growsUntilMs = nowMs + timing.outage.clusterBoot;
+  const next = describe(mergedIncident, others, nowMs);
+  const things = new Set(mergedIncident.findings.map(({ thing }) => thing));
   const isSmaller = next.lost.size < outage.lost.size || [...outage.causes].some((thing) => !things.has(thing));
   const isGrowing = !isSmaller && (nowMs < outage.growsUntilMs || !outage.isCritical);
   if (!isGrowing && next.texts.title !== outage.texts.title && nowMs - outage.describedAtMs < timing.outage.titleChange)

@@ -8,7 +8,7 @@ import { timing } from '../../model/timing.ts';
 import { findingsOf, type Verdict } from '../incidents/verdict.ts';
 import type { Evaluation } from '../records.ts';
 import type { Outage } from './outage.ts';
-import { isServerSign } from './triggers.ts';
+import { isServerTrigger } from './triggers.ts';
 
 /* A server's outage ends soon after the server returns, so that whatever is still broken gets its own notification. */
 
@@ -22,35 +22,39 @@ const isStillAway = ({ planned, state, work }: DatedFinding): boolean =>
 export function followReturn(outage: Outage, { input, verdict }: Evaluation): void {
   const { nowMs } = input;
   const findings = findingsOf(verdict);
-  const failed = findings.filter(isServerSign).map(({ thing }) => thing);
+  const failed = findings.filter(isServerTrigger).map(({ thing }) => thing);
   const things = [...new Set([...(outage.absence?.things ?? []), ...failed.filter((id) => outage.causes.has(id))])];
   if (things.length === 0) return;
   const away = findings.filter((finding) => things.includes(finding.thing) && isStillAway(finding));
   const silent = away.filter((finding) => !isRefusing(finding, input));
-  const wasSilent = outage.absence?.wasSilent || silent.some(isServerSign);
-  const isReleased = outage.endedAtMs !== undefined && outage.causes.size === 0;
-  const isBack = isReleased || (wasSilent ? silent : away).length === 0;
+  const wasSilent = outage.absence?.wasSilent || silent.some(isServerTrigger);
+  const isForceResolved = outage.endedAtMs !== undefined && outage.causes.size === 0;
+  const isBack = isForceResolved || (wasSilent ? silent : away).length === 0;
   const returnedAtMs = isBack ? (outage.absence?.returnedAtMs ?? nowMs) : undefined;
   const closingTitle = isBack && hasLeftovers(outage, verdict) ? describeReturn(things, input) : undefined;
   outage.absence = { things, wasSilent, returnedAtMs, closingTitle };
   // After a blackout, the servers return one by one.
   const awaitsOthers = nowMs < outage.growsUntilMs && failed.some((id) => !things.includes(id));
-  if (nowMs - (returnedAtMs ?? nowMs) >= timing.outage.serverRecovery && !awaitsOthers) release(outage, nowMs);
+  if (nowMs - (returnedAtMs ?? nowMs) >= timing.outage.serverRecovery && !awaitsOthers) forceResolve(outage, nowMs);
 }
 
 /** An instance's outage is not repaired just because a later reboot of its server hides the signs. */
-export function isHiddenByReboot(outage: Outage, rebootSigns: readonly DatedFinding[], { facts }: CheckInput): boolean {
+export function isHiddenByReboot(
+  outage: Outage,
+  rebootFindings: readonly DatedFinding[],
+  { facts }: CheckInput,
+): boolean {
   const { absence, lost, sinceMs, texts } = outage;
   const part = faultsByName.get(texts.check)?.check?.part;
   if (absence || lost.size === 0 || (part !== 'instances' && part !== 'services')) return false;
-  const later = rebootSigns.filter((sign) => sign.sinceMs > sinceMs);
+  const later = rebootFindings.filter((trigger) => trigger.sinceMs > sinceMs);
   if (later.some(({ silence }) => silence)) return true;
   const away = new Set(later.map(({ name }) => name));
   return [...lost].every((name) => away.has(name) || away.has(instancesByName(facts).get(name)?.member ?? ''));
 }
 
 /** Without signs and causes, no incident can continue the outage. */
-function release(outage: Outage, nowMs: number): void {
+function forceResolve(outage: Outage, nowMs: number): void {
   outage.signs.clear();
   outage.causes = new Set();
   outage.endedAtMs ??= nowMs;

@@ -14,11 +14,11 @@ import { isOutage } from '../text/clauses.ts';
 import type { BootQueue } from './boot-queue.ts';
 
 /** A broken incident, with what decides about its outage. */
-export interface Case {
+export interface BrokenIncident {
   readonly incident: Incident;
   /** The group in which the pages show it. */
-  readonly card: Incident;
-  readonly isCardCritical: boolean;
+  readonly group: Incident;
+  readonly isGroupCritical: boolean;
   /** The findings because of which it is broken, the most telling first. */
   readonly signs: readonly DatedFinding[];
   /** No outage reports it: a user may have stopped these instances, which have their own alerts, or they are waiting. */
@@ -29,12 +29,12 @@ export interface Case {
 
 export const isFailedServer = (finding: DatedFinding): boolean => isAbsence(finding) && isOutage(finding);
 
-export const isServerSign = (finding: DatedFinding): boolean =>
+export const isServerTrigger = (finding: DatedFinding): boolean =>
   finding.silence !== undefined || isFailedServer(finding);
 
-/** Such a sign is news even if an earlier outage seems to explain it. */
-export const isGrave = (sign: DatedFinding): boolean =>
-  isServerSign(sign) || (isOutage(sign) && sign.affectsAll === true);
+/** Such a trigger is newTriggers even if an earlier outage seems to explain it. */
+export const isMajor = (trigger: DatedFinding): boolean =>
+  isServerTrigger(trigger) || (isOutage(trigger) && trigger.affectsAll === true);
 
 /** The check of a thing can change. Two checks report a lost quorum, with different things and the same words. */
 export const keysOf = ({ affectsAll, brief, thing }: DatedFinding): readonly string[] =>
@@ -44,71 +44,71 @@ const isCriticalAlert = (name: string): boolean => faultsByName.get(name)?.alert
 
 export function isUrgent({ findings, losses }: Incident): boolean {
   const isCritical = (finding: DatedFinding) =>
-    isGrave(finding) || (isOutage(finding) && finding.subject.kind === 'probe') || isCriticalAlert(finding.check);
+    isMajor(finding) || (isOutage(finding) && finding.subject.kind === 'probe') || isCriticalAlert(finding.check);
   const certain = findings.filter((one) => !one.isMaintenance && !one.isUnconfirmed && !lacksCollector(one));
   return certain.some(isCritical) || losses.filter(isLostInstance).length > 1;
 }
 
 /** Whether the next round of a probe decides the urgency. A warning would then be followed by a second message. */
-export function awaitsProbe({ incident, isCardCritical }: Case, input: CheckInput): boolean {
+export function awaitsProbe({ incident, isGroupCritical }: BrokenIncident, input: CheckInput): boolean {
   const lost = incident.losses.find(isLostInstance);
-  if (isCardCritical || !lost) return false;
+  if (isGroupCritical || !lost) return false;
   return listProbes(input).some(
     ({ instances, passedAtMs = 0 }) =>
       passedAtMs <= incident.sinceMs && instances.map(instanceName).includes(lost.name),
   );
 }
 
-export function listCases({ groups, incidents }: Verdict, queue: BootQueue): readonly Case[] {
-  const cards = new Map<DatedFinding, Pick<Case, 'card' | 'isCardCritical'>>();
-  for (const card of groups.filter(({ state }) => state === 'broken')) {
-    const entry = { card, isCardCritical: isUrgent(card) };
-    for (const finding of card.findings) cards.set(finding, entry);
+export function listBrokenIncidents({ groups, incidents }: Verdict, queue: BootQueue): readonly BrokenIncident[] {
+  const groupsByFinding = new Map<DatedFinding, Pick<BrokenIncident, 'group' | 'isGroupCritical'>>();
+  for (const group of groups.filter(({ state }) => state === 'broken')) {
+    const entry = { group, isGroupCritical: isUrgent(group) };
+    for (const finding of group.findings) groupsByFinding.set(finding, entry);
   }
-  const cases: Case[] = [];
+  const cases: BrokenIncident[] = [];
   for (const incident of incidents) {
-    const entry = cards.get(incident.cause);
+    const entry = groupsByFinding.get(incident.cause);
     if (!entry) continue;
-    const signs = listSigns(incident);
+    const signs = listTriggers(incident);
     const isWaiting = incident.causes.every((cause) => queue.get(cause) === 'waiting');
     const mayBeRequested = (cause: DatedFinding) =>
       cause.mayBeRequested && !cause.work && queue.get(cause) !== 'overdue';
-    const isStop = isWaiting || (incident.causes.every(mayBeRequested) && !signs.some(isGrave));
+    const isStop = isWaiting || (incident.causes.every(mayBeRequested) && !signs.some(isMajor));
     cases.push({ ...entry, incident, signs, isStop, isWaiting });
   }
   return cases;
 }
 
-function listSigns({ causes, findings, losses }: Incident): readonly DatedFinding[] {
+function listTriggers({ causes, findings, losses }: Incident): readonly DatedFinding[] {
   const cutting = new Set(losses.filter(isLostInstance).flatMap(({ faults = [] }) => faults));
   const roots = new Set(causes);
-  const rankOf = (sign: DatedFinding) => (isGrave(sign) ? 0 : 2) + (roots.has(sign) ? 0 : 1);
+  const rankOf = (trigger: DatedFinding) => (isMajor(trigger) ? 0 : 2) + (roots.has(trigger) ? 0 : 1);
   return findings
     .filter((finding) => isOutage(finding) || finding.silence || cutting.has(finding))
     .toSorted((a, b) => rankOf(a) - rankOf(b) || (a.thing < b.thing ? -1 : 1));
 }
 
 /** The findings that become signs when their checks stop waiting. None during a new stop, which may be their cause. */
-export function listUnconfirmedSigns(findings: readonly DatedFinding[]): readonly DatedFinding[] {
+export function listUnconfirmedTriggers(findings: readonly DatedFinding[]): readonly DatedFinding[] {
   const waiting = findings.filter(({ ifConfirmed }) => ifConfirmed?.state === 'broken');
   return waiting.some(({ mayBeRequested }) => mayBeRequested) ? [] : waiting;
 }
 
-/** The sign whose delay applies to this one. A delay for a lesser fault does not hold back a grave effect. */
-export function leaderOf(sign: DatedFinding, { signs: [first = sign] }: Case): DatedFinding {
-  return isGrave(sign) && !first.silence ? sign : first;
+/** The trigger whose delay applies to this one. A delay for a lesser fault does not hold back a grave effect. */
+export function leaderOf(trigger: DatedFinding, { signs: [first = trigger] }: BrokenIncident): DatedFinding {
+  return isMajor(trigger) && !first.silence ? trigger : first;
 }
 
-/** Returns a function that looks up the delay that `limits` sets for the most severe alerts of a sign. */
+/** Returns a function that looks up the delay that `limits` sets for the most severe alerts of a trigger. */
 export function indexDelays(series: readonly AlertSeries[], limits: Limits) {
   const alerts = new Map<string, string[]>();
   for (const { alert, findings } of series) {
     const fault = faultsByName.get(alert);
     if (fault && hasFindings(fault)) for (const key of findings.flatMap(keysOf)) listAt(alerts, key).push(alert);
   }
-  return (sign: DatedFinding): number | undefined => {
-    const all = keysOf(sign).flatMap((key) => alerts.get(key) ?? []);
-    const worst = all.some(isCriticalAlert) ? all.filter(isCriticalAlert) : [sign.check];
+  return (trigger: DatedFinding): number | undefined => {
+    const all = keysOf(trigger).flatMap((key) => alerts.get(key) ?? []);
+    const worst = all.some(isCriticalAlert) ? all.filter(isCriticalAlert) : [trigger.check];
     const delays = worst.map((alert) => limits.delayOf(alert)).filter((delay) => delay !== undefined);
     return delays.length > 0 ? Math.min(...delays.map(durationMsOf)) : undefined;
   };

@@ -40,8 +40,8 @@ export function restoreCounts(
     if (!counter || (!mayBeOfFinding && absentMs > 60_000 * counter.windowMinutes)) continue;
     const isPaused = mayBeOfFinding && !isOfSystem(counter);
     const shifted = shiftCount(count, isPaused ? absentMs : Math.min(0, absentMs));
-    const own = counts.get(counter) ?? new Map<string, Count>();
-    counts.set(counter, own.set(idOfCount(count.keys), { ...shifted, isStored: true }));
+    const ofCounter = counts.get(counter) ?? new Map<string, Count>();
+    counts.set(counter, ofCounter.set(idOfCount(count.keys), { ...shifted, isStored: true }));
   }
   return counts;
 }

@@ -73,7 +73,7 @@ const findingFields = {
   blocksDatabase: flag,
 
   isSwitchedOff: flag,
-  isPending: flag,
+  awaitsFirstRead: flag,
   isCertain: flag,
   confirmsCauses: flag,
   isUnconfirmed: flag,
@@ -96,6 +96,7 @@ const findingFields = {
 const storedNames = new Map<string, string>([
   ['possibleCauses', 'lost'],
   ['plural', 'many'],
+  ['awaitsFirstRead', 'isPending'],
   ['isOutOfService', 'isAbsent'],
 ]);
 const internalNames = new Map([...storedNames].map(([internal, stored]) => [stored, internal]));

@@ -1,6 +1,6 @@
 import type { DatedFinding } from '../../checks/finding.ts';
 import { fillIn } from '../../checks/index.ts';
-import type { Story } from './description.ts';
+import type { IncidentParts } from './description.ts';
 
 /** What the owner has to do, in the words of the card, the week and the message. */
 interface Advice {
@@ -14,9 +14,9 @@ interface Advice {
 
 /** A maintenance is being done already. */
 export const needsAction = (incident: { readonly cause: DatedFinding; readonly isMaintenance?: boolean }): boolean =>
-  !incident.isMaintenance && !incident.cause.isPending && !incident.cause.isUnconfirmed;
+  !incident.isMaintenance && !incident.cause.awaitsFirstRead && !incident.cause.isUnconfirmed;
 
-export function adviceOf(causes: Story['causes'], hint?: string): Advice {
+export function adviceOf(causes: IncidentParts['causes'], hint?: string): Advice {
   const [first] = causes;
   const isHintAction = first.action !== undefined && first.action === first.hint;
   // Such an action names the cable or the options of one finding, so it only fits if the incident has that hint.

@@ -28,8 +28,8 @@ export function repeatsFinding(
 
 /** False for a rehearsal, and for somebody else's alert of the same name. */
 function isOurFault({ labels: { alertname = '', component, rehearsal } }: ActiveAlert): boolean {
-  const own = faultsByName.get(alertname)?.alert.component;
-  return own !== undefined && !rehearsal && (component ?? own) === own;
+  const shippedComponent = faultsByName.get(alertname)?.alert.component;
+  return shippedComponent !== undefined && !rehearsal && (component ?? shippedComponent) === shippedComponent;
 }
 
 /** Our warnings and critical alerts for which rackwatch cannot have a finding, the critical ones first. */

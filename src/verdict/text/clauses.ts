@@ -56,7 +56,7 @@ export function describeGroup(findings: Findings, hasNames: boolean): string {
   const [first] = findings as readonly [Finding];
   if (first.brief !== undefined || findings.length === 1) return first.brief ?? first.text;
   if (findings.every(({ text }) => text.endsWith(UNCONFIRMED))) {
-    const plain = findings.map((one) => ({ ...one, text: one.text.slice(0, -UNCONFIRMED.length) }));
+    const plain = findings.map((finding) => ({ ...finding, text: finding.text.slice(0, -UNCONFIRMED.length) }));
     return `${describeGroup(plain, hasNames)}, which is not confirmed yet`;
   }
   const names = (list: Findings) => enumerate(list.map(titleOf));

@@ -8,7 +8,7 @@ import { type Availability, isLostInstance } from '../incidents/states/availabil
 import { describeGroup, groupEffects, isOutage } from './clauses.ts';
 
 /** What has happened in an incident. */
-export interface Story {
+export interface IncidentParts {
   /** The same fault of one or more things. */
   readonly causes: readonly [DatedFinding, ...DatedFinding[]];
   /** The worst first. */
@@ -41,26 +41,28 @@ export interface Description {
 export const stableTextOf = (finding: DatedFinding): string =>
   (lacksCollector(finding) ? undefined : fillIn('stableText', [finding])) ?? finding.text;
 
-export function describeIncident(story: Story): Description {
-  const { causes, effects } = story;
+export function describeIncident(incident: IncidentParts): Description {
+  const { causes, effects } = incident;
   const [cause] = causes;
   const what = causes.length === 1 ? cause.text : describeGroup(causes, true);
-  const stableCauses = causes.map((one) => ({ ...one, text: stableTextOf(one) }));
+  const stableCauses = causes.map((finding) => ({ ...finding, text: stableTextOf(finding) }));
   const members = [...new Set(causes.map(({ member = '' }) => member))].filter(Boolean);
   // For a failed collector, the reader needs to know what is unknown.
   const unknown = cause.part === 'watching' ? effects.find(({ part }) => part !== 'watching') : undefined;
-  const { otherOutages, worstEffect } = unknown ? { otherOutages: [], worstEffect: undefined } : describeEffects(story);
+  const { otherOutages, worstEffect } = unknown
+    ? { otherOutages: [], worstEffect: undefined }
+    : describeEffects(incident);
   const title = worstEffect ? `${describeGroup(causes, false)}, and ${worstEffect}` : describeGroup(causes, true);
   return {
     what,
     stableWhat: causes.length === 1 ? stableTextOf(cause) : describeGroup(stableCauses, true),
     where: members.every((member) => what.includes(member)) ? undefined : enumerate(members),
-    sinceMs: startOf(story),
+    sinceMs: startOf(incident),
     worstEffect,
     title: unknown && cause.subject.kind !== 'program' ? unknown.text : title,
     otherOutages,
-    affected: describeAffected(story),
-    hint: hintOf(story),
+    affected: describeAffected(incident),
+    hint: hintOf(incident),
   };
 }
 
@@ -68,21 +70,21 @@ const firstStartOf = (findings: readonly DatedFinding[]): number =>
   findings.reduce((first, { sinceMs }) => Math.min(first, sinceMs), Number.POSITIVE_INFINITY);
 
 /** A monitor can be down for a week before the second one ends the quorum. */
-function startOf({ causes, effects }: Story): number {
+function startOf({ causes, effects }: IncidentParts): number {
   const causedAtMs = firstStartOf(causes);
   const brokenAtMs = firstStartOf([...causes, ...effects].filter(isOutage));
   return Number.isFinite(brokenAtMs) && brokenAtMs - causedAtMs > timing.finding.sameEvent ? brokenAtMs : causedAtMs;
 }
 
 /** The instances behind a cut path have no findings, so a clause of their own counts them. */
-function describeEffects(story: Story): Pick<Description, 'otherOutages' | 'worstEffect'> {
-  const cutOff = listCutOff(story);
-  const groups = groupEffects(story.causes, story.effects);
+function describeEffects(incident: IncidentParts): Pick<Description, 'otherOutages' | 'worstEffect'> {
+  const cutOff = listCutOff(incident);
+  const groups = groupEffects(incident.causes, incident.effects);
   const outages = groups.filter((group) => group.some(isOutage));
   const named = outages.length + cutOff.length > 0 ? outages : groups.slice(0, 1);
   const clauses = named.map((group) =>
     describeGroup(
-      group.map((effect) => withoutCause(effect, story)),
+      group.map((effect) => withoutCause(effect, incident)),
       false,
     ),
   );
@@ -96,7 +98,7 @@ function describeEffects(story: Story): Pick<Description, 'otherOutages' | 'wors
 }
 
 /** The service of an instance does not name it again. */
-function withoutCause(effect: Finding, { causes }: Story): Finding {
+function withoutCause(effect: Finding, { causes }: IncidentParts): Finding {
   const { name, text, title } = effect;
   const instance = titleOf(causes[0]).split(' of ').at(-1);
   const repeatsCause = title === `${name} of ${instance}` || title === `${instance} at ${name}`;
@@ -105,7 +107,7 @@ function withoutCause(effect: Finding, { causes }: Story): Finding {
 }
 
 /** The instances whose paths this incident cuts, with these cuts. A fault of its own port already names an instance. */
-function listCutOff({ causes, effects, losses }: Story): readonly Availability[] {
+function listCutOff({ causes, effects, losses }: IncidentParts): readonly Availability[] {
   const shared = new Set<unknown>([...causes, ...effects].filter(({ subject }) => subject.kind !== 'nic'));
   return losses
     .map((loss) => ({ ...loss, cuts: loss.cuts?.filter(({ fault }) => shared.has(fault)) ?? [] }))
@@ -125,12 +127,15 @@ export function describeLostInstances(lost: readonly Availability[]): string {
 }
 
 /** The first services that clients have lost, and the first instances that have lost something. */
-function describeAffected({ causes, effects, losses }: Story): string {
+function describeAffected({ causes, effects, losses }: IncidentParts): string {
   const things = new Set(causes.map(({ thing }) => thing));
   const probes = effects.filter(({ subject, thing }) => subject.kind === 'probe' && !things.has(thing));
   // Only three are named, so each instance comes once before any comes again.
   const byInstance = [...groupBy(probes, (probe) => instancesInTitle(probe).join() || probe.key).values()];
-  const services = [...byInstance.flatMap((own) => own.slice(0, 1)), ...byInstance.flatMap((own) => own.slice(1))];
+  const services = [
+    ...byInstance.flatMap((ofInstance) => ofInstance.slice(0, 1)),
+    ...byInstance.flatMap((ofInstance) => ofInstance.slice(1)),
+  ];
   const isPlanned = ({ condition, kind }: Availability) => kind === 'instance' && condition === 'planned';
   const instances = losses.filter(losses.some(isLostInstance) ? isLostInstance : isPlanned);
   const known = new Set([...causes, ...services.slice(0, 3)].flatMap(instancesInTitle));
@@ -167,18 +172,18 @@ function instancesInTitle({
  * The log of the BMC tells why a server is absent. The cables of that server are not the problem.
  * @param finding the one that a message is about
  */
-export function hintOf(story: Story, finding?: DatedFinding): string | undefined {
-  const { causes, effects } = story;
+export function hintOf(incident: IncidentParts, finding?: DatedFinding): string | undefined {
+  const { causes, effects } = incident;
   const [cause] = causes;
   const ofSeveral = causes.length > 1 ? faultsByName.get(cause.check)?.pluralHints?.get(cause.hint) : undefined;
   const shared = causes.every(({ hint }) => hint === cause.hint) ? (ofSeveral ?? cause.hint) : undefined;
   const ofServer = effects.find(({ check }) => check === 'BmcLogCritical')?.hint;
   const hint = cause.subject.kind === 'server' ? (ofServer ?? shared) : (finding?.alertHint ?? finding?.hint ?? shared);
-  return [describeVoters(story), hint].filter(Boolean).join('. ') || undefined;
+  return [describeVoters(incident), hint].filter(Boolean).join('. ') || undefined;
 }
 
 /** Undefined if the causes name all voters that a quorum lacks. */
-function describeVoters({ causes, effects }: Story): string | undefined {
+function describeVoters({ causes, effects }: IncidentParts): string | undefined {
   const voters = [...new Set([...causes, ...effects].flatMap(({ missingVoters = [] }) => missingVoters))];
   const isNamed = (voter: string) => causes.some(({ member, name }) => member === voter || name === voter);
   return causes[0].silence || voters.every(isNamed)

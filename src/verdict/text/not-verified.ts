@@ -232,7 +232,7 @@ const mayLackEvents = ({ denied, refused, source, target, up }: WatchedTarget, {
   (refused.includes('events') ||
     (source === 'incus' &&
       (denied.includes('warnings') ||
-        facts.of(lxdFacts).some((one) => one.target === target && one.facts.eventsWithheld))));
+        facts.of(lxdFacts).some((server) => server.target === target && server.facts.eventsWithheld))));
 
 const listUnexpected = ({ refused, withheld }: WatchedTarget): readonly string[] =>
   refused.filter((collector) => !withheld?.includes(collector));

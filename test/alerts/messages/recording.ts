@@ -115,7 +115,7 @@ class Recorder {
   async #scrape(step: number, at: number): Promise<void> {
     const last = this.#scrapes.at(-1);
     const text = this.#isRunning ? await this.#demo.render() : undefined;
-    const shown = text ? this.#demo.app.assessment.records.latest?.verdict.groups : last?.cards;
+    const shown = text ? this.#demo.app.evaluator.records.latest?.verdict.groups : last?.cards;
     const cards = shown?.filter(({ state }) => state === 'broken') ?? [];
     const findingsIn = (metrics = '') =>
       metrics

@@ -102,7 +102,7 @@ test('a failure is a finding until the report is taken, but no task in that repo
     await sender.sendIfDue(Date.parse(MONDAY));
     const metrics = Buffer.concat(await app.scrape(app.deadline())).toString();
     expect(metrics.includes('rackwatch_finding{check="RackwatchReportNotSent"')).toBe(status === 503);
-    const { latest } = app.assessment.records;
+    const { latest } = app.evaluator.records;
     const tasks = latest && listTasks(latest, { certificates: [], outlooks: [] });
     expect(tasks?.filter(({ check }) => check === 'RackwatchReportNotSent')).toEqual([]);
   }

@@ -4,7 +4,7 @@ import { loadConfig } from '../../../src/config/load.ts';
 import { insights } from '../../../src/insights/index.ts';
 import type { Digest } from '../../../src/report/digest.ts';
 import { sources } from '../../../src/sources/index.ts';
-import type { Assessment } from '../../../src/verdict/evaluator.ts';
+import type { Evaluator } from '../../../src/verdict/evaluator.ts';
 import { FileFailures } from '../../../src/verdict/store/stored-file.ts';
 import { createFolder, unusedAddress } from '../configure/folder.ts';
 
@@ -47,8 +47,8 @@ export function createSite(alertmanager: string, cluster = 'rack1') {
   const start = (digestOf: () => Digest | undefined = () => digest) => {
     const warnings: string[] = [];
     const log = pino({ level: 'warn' }, { write: (line) => void warnings.push(line) });
-    const status: Assessment['weeklyReport'] = { failures: new FileFailures(log) };
-    const app = { config: loadConfig(file, sources, insights), log, assessment: { weeklyReport: status } };
+    const status: Evaluator['weeklyReport'] = { failures: new FileFailures(log) };
+    const app = { config: loadConfig(file, sources, insights), log, evaluator: { weeklyReport: status } };
     const sender = new ReportSender(app, digestOf);
     const sendAt = async (...times: readonly (string | number)[]) => {
       for (const time of times) await sender.sendIfDue(new Date(time).getTime());

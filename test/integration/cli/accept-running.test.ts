@@ -31,13 +31,13 @@ function install(suffix = '') {
   const bmc = { targets: [{ member: 'a', address: '127.0.0.1', user: 'monitor', password: { env: 'HOME' } }] };
   const config = configFile(stringify({ sources: { bmc }, expectations: { state_file: stateFile } }));
   writeFileSync(`${stateFile}${suffix}`, JSON.stringify({ version: 1, sources: {}, things: [] }));
-  const assessment = start(`${stateFile}${suffix}`, undefined, ['bmc']);
-  const scrape = (observed: ObservedCluster, isPending = false) =>
-    findingsOf(assessment.update(viewsOf(observed, isPending), Date.now()).verdict).flatMap(
+  const evaluator = start(`${stateFile}${suffix}`, undefined, ['bmc']);
+  const scrape = (observed: ObservedCluster, awaitsFirstRead = false) =>
+    findingsOf(evaluator.update(viewsOf(observed, awaitsFirstRead), Date.now()).verdict).flatMap(
       ({ acceptedUntilMs, thing }) => (acceptedUntilMs === undefined ? [] : thing),
     );
   const accept = (...args: readonly string[]) => runCommand('accept', '--config', config, ...args);
-  return { accept, assessment, config, scrape, stateFile };
+  return { accept, evaluator, config, scrape, stateFile };
 }
 
 test.each([
@@ -95,9 +95,9 @@ test('without a running process, stores a name, says that it is unverified, and 
 });
 
 test('after a stop, resolves the names of the last faults, and refuses no others', async () => {
-  const { accept, assessment, scrape } = install();
+  const { accept, evaluator, scrape } = install();
   scrape(serverWith('3'));
-  await assessment.close();
+  await evaluator.close();
   const unverified = { code: 0, stderr: expect.stringContaining('could not be verified') };
   expect(await accept('BmcPsuFailed', 'PS3 of a', ...until)).toMatchObject({
     ...unverified,
@@ -205,15 +205,15 @@ test('the name and the command on the page accept a stopped instance', async () 
 });
 
 test('--until end outlasts a failed read and a restart, but does not cover the next fault', async () => {
-  const { accept, assessment, scrape, stateFile } = install();
+  const { accept, evaluator, scrape, stateFile } = install();
   scrape(serverWith('3'));
   expect((await accept('PS3 of a', '--until', 'end')).stdout).toContain('accepted until it ends, at most until 20');
   scrape({ bmc: [{ target: 'a', facts: {}, up: false }] });
   expect(scrape(serverWith('3'))).toEqual(['supply.a.3']);
-  await assessment.close();
+  await evaluator.close();
   const next = start(stateFile, undefined, ['bmc']);
-  const stateWith = (observed: ObservedCluster, isPending = false) =>
-    next.update(viewsOf(observed, isPending), Date.now()).verdict.state;
+  const stateWith = (observed: ObservedCluster, awaitsFirstRead = false) =>
+    next.update(viewsOf(observed, awaitsFirstRead), Date.now()).verdict.state;
   stateWith(serverWith(), true);
   expect([stateWith(serverWith('3')), stateWith(serverWith())]).toEqual(['ok', 'ok']);
   expect((await accept('BmcPsuFailed', 'PS3 of a', '--until', 'end')).stderr).toContain('has already ended');

@@ -73,7 +73,7 @@ test('the history has a fault that nobody has looked at', async () => {
   await vi.advanceTimersByTimeAsync(MINUTE);
   silent.clear();
   await vi.advanceTimersByTimeAsync(MINUTE);
-  expect(app.assessment.records.history.of('cluster').map(({ state }) => state)).toEqual(['ok', 'unknown', 'ok']);
+  expect(app.evaluator.records.history.of('cluster').map(({ state }) => state)).toEqual(['ok', 'unknown', 'ok']);
 });
 
 test.each([

@@ -138,7 +138,7 @@ describe.each(releasesWith(ARCHIVE))('in the week after an upgrade from %s', (re
   });
 
   test('each series and each uptime continues under its name', async () => {
-    const { archive, usage } = site.app.assessment.records;
+    const { archive, usage } = site.app.evaluator.records;
     const stored = [...valuesOf(release)].map((value) => value.series);
     // A stopped instance has no values, and no sum is partial now.
     const series = stored
@@ -159,7 +159,7 @@ describe.each(releasesWith(ARCHIVE))('in the week after an upgrade from %s', (re
   test('the same outage has the check and the thing of the stored one', async () => {
     const { check, thing } = report.incidents[0] ?? {};
     const hasRecurred = () =>
-      site.app.assessment.records.entries(thisWeek).some((entry) => entry.check === check && entry.thing === thing);
+      site.app.evaluator.records.entries(thisWeek).some((entry) => entry.check === check && entry.thing === thing);
     expect(hasRecurred()).toBe(false);
     site.state.stop(site.instance('web/blog'));
     await passUntil(site, hasRecurred);

@@ -182,7 +182,7 @@ test('an instance has its own outages within a shared incident, and only in thei
 
 test('does not say that there is nothing to do before the first read', () => {
   const serving = new Serving();
-  serving.assessment.update(viewsOf(down, true), serving.nowMs);
+  serving.evaluator.update(viewsOf(down, true), serving.nowMs);
   expect(sentenceOf(serving)).toBe('Nothing was recorded. Some checks have no result yet.');
 });
 
@@ -210,9 +210,9 @@ test('the sentence says if older incidents may be left out', () => {
 });
 
 test('the weekly report waits for the first reads, but not for ever', () => {
-  const { assessment, nowMs, records } = new Serving().pass(60).restart(7 * 24 * 60);
+  const { evaluator, nowMs, records } = new Serving().pass(60).restart(7 * 24 * 60);
   const sentenceAfter = (minutes: number) => {
-    assessment.update(viewsOf(down, true), nowMs + minutes * MINUTE_MS);
+    evaluator.update(viewsOf(down, true), nowMs + minutes * MINUTE_MS);
     return weeklyDigest(records, weekBefore(weekAt(nowMs)))?.sentence;
   };
   expect([0, 3, 14].map(sentenceAfter)).toEqual([undefined, undefined, expect.stringContaining('no result yet')]);

@@ -126,9 +126,9 @@ test('a migration to Incus is named, and what was learned survives the renamed k
   expect(missing.join()).toContain('ExpectedMissing bond-sw01.53');
   demo.acceptFor(86_400);
   expect((await look(1)).state).toBe('ok');
-  const incidents = demo.app.assessment.records.history.entries.map(({ fromMs }) => fromMs);
+  const incidents = demo.app.evaluator.records.history.entries.map(({ fromMs }) => fromMs);
   const router = { kind: 'instance', name: 'infra/frr1' } as const;
-  const uptimeMs = () => demo.app.assessment.records.uptime([router], Date.now())?.of(router).up ?? 0;
+  const uptimeMs = () => demo.app.evaluator.records.uptime([router], Date.now())?.of(router).up ?? 0;
   const earlierUptimeMs = uptimeMs();
   expect(Math.min(incidents.length, earlierUptimeMs)).toBeGreaterThan(0);
 
@@ -143,7 +143,7 @@ test('a migration to Incus is named, and what was learned survives the renamed k
   await demo.restart((config) => withoutLink(config).replace('"lxd":', '"incus":').replace('"state_file"', expected));
   expect((await look()).state).toBe('ok');
   expect(faults().toSorted()).toEqual(missing.toSorted());
-  const { records } = demo.app.assessment;
+  const { records } = demo.app.evaluator;
   expect(records.history.entries.map(({ fromMs }) => fromMs)).toEqual(expect.arrayContaining(incidents));
   expect(uptimeMs()).toBeGreaterThan(earlierUptimeMs);
 });

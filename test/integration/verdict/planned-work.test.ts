@@ -22,7 +22,7 @@ test.each([
   const demo = await watchFault(scenario, ['lxd', ...sources]);
   const observe = async () => {
     const hasAlerts = alertsIn(await demo.render()).length > 0;
-    const { input, verdict } = demo.app.assessment.records.latest as LatestResult;
+    const { input, verdict } = demo.app.evaluator.records.latest as LatestResult;
     const { answer, reasons } = preparePreflight(input, { findings: allFindingsOf(verdict) })('abydos');
     const count = (wanted: string) => verdict.availability.filter(({ condition }) => condition === wanted).length;
     const isMaintenance = verdict.incidents.every((incident) => incident.isMaintenance);

@@ -13,8 +13,8 @@ test('the API and a preflight show a new fault, but only a scrape stores it, and
   const readState = () =>
     structuredClone([
       listStateFolder(stateFile),
-      app.assessment.records.history.entries,
-      app.assessment.records.history.of('cluster'),
+      app.evaluator.records.history.entries,
+      app.evaluator.records.history.of('cluster'),
     ]);
   const before = readState();
 
@@ -28,7 +28,7 @@ test('the API and a preflight show a new fault, but only a scrape stores it, and
   expect(readState()).toEqual(before);
 
   await server.inject('/metrics');
-  expect(app.assessment.records.history.entries.flatMap(({ causeKeys }) => causeKeys)).toContain(key);
+  expect(app.evaluator.records.history.entries.flatMap(({ causeKeys }) => causeKeys)).toContain(key);
   expect(listStateFolder(stateFile).find(({ name }) => name.endsWith('.verdict'))?.text).toContain(key);
 });
 
@@ -36,7 +36,7 @@ test('scrapes of single sources update the history', async () => {
   const { app, faults, server } = await watchRack('frr');
   faults.downPeers.add('192.0.2.1');
   await server.inject('/metrics?source=frr');
-  expect(app.assessment.records.history.entries.map(({ check }) => check)).toContain('BgpTransitSessionDown');
+  expect(app.evaluator.records.history.entries.map(({ check }) => check)).toContain('BgpTransitSessionDown');
 });
 
 test('the result of a BMC, which arrives after its scrape, updates the history without another request', async () => {
@@ -50,6 +50,6 @@ test('the result of a BMC, which arrives after its scrape, updates the history w
     await eventually(() => expect(lastCycle() === previous).toBe(false));
   }
   await eventually(() =>
-    expect(app.assessment.records.history.entries.map(({ check }) => check)).toContain('BmcPsuFailed'),
+    expect(app.evaluator.records.history.entries.map(({ check }) => check)).toContain('BmcPsuFailed'),
   );
 });

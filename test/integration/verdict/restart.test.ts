@@ -66,10 +66,10 @@ test('a verdict for a page reports a thing that is gone, but neither learns nor 
     const fans = names.map((name) => ({ name, number: name, health: 'ok', hasSpeed: true }));
     return { bmc: [{ target: 'a', facts: { powerOn: true, fans } }] };
   };
-  const assessment = start();
+  const evaluator = start();
   const missingIn = (verdict: Verdict) =>
     findingsOf(verdict).flatMap(({ check, name, sinceMs }) => (check === 'ExpectedMissing' ? [[name, sinceMs]] : []));
-  assessment.update(viewsOf(server('FAN1', 'FAN2')), 0);
-  expect(missingIn(assessment.verdict(viewsOf(server('FAN1', 'FAN3')), 1))).toEqual([['FAN2 of a', 1]]);
-  expect(missingIn(assessment.update(viewsOf(server('FAN1')), 2).verdict)).toEqual([['FAN2 of a', 2]]);
+  evaluator.update(viewsOf(server('FAN1', 'FAN2')), 0);
+  expect(missingIn(evaluator.verdict(viewsOf(server('FAN1', 'FAN3')), 1))).toEqual([['FAN2 of a', 1]]);
+  expect(missingIn(evaluator.update(viewsOf(server('FAN1')), 2).verdict)).toEqual([['FAN2 of a', 2]]);
 });

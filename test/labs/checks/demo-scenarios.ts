@@ -46,7 +46,7 @@ function hasStates(states: PartStates, expected: PartStates | undefined): boolea
 
 /** Number of things in the picture of the rack that are not ok. */
 function countMarks({ app }: WatchedDemo): number {
-  const rack = pictureOf(app.facts(), app.verdict(), app.assessment.serverMembers);
+  const rack = pictureOf(app.facts(), app.verdict(), app.evaluator.serverMembers);
   return [...rack.servers, ...allItems(rack)].filter(({ state }) => !isFine(state)).length;
 }
 

@@ -64,7 +64,7 @@ export const countCompared = (app: App, section: string): number => {
 
 /** Expects that spare units, losses and preflight agree. In the demo, a member has one unit of each of these services. */
 export function expectOneRedundancy(app: App): void {
-  const { input } = app.assessment.records.latest as LatestResult;
+  const { input } = app.evaluator.records.latest as LatestResult;
   const losses = serviceLosses(input.facts, input.services.all).filter(({ resource }) => resource !== 'backend');
   const askAbout = preparePreflight(input);
   for (const { member, name, resource } of losses.filter(({ survives }) => !survives)) {

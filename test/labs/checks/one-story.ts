@@ -25,7 +25,7 @@ const inUse = instances
   .map(({ key }) => key)
   .sort();
 
-const latestOf = (app: App) => app.assessment.records.latest as LatestResult;
+const latestOf = (app: App) => app.evaluator.records.latest as LatestResult;
 
 /** Expects that all outputs agree with the table of instances on who has lost a service. @param metrics of the last result */
 export function expectOneStory(app: App, metrics: string): void {
@@ -57,7 +57,7 @@ function expectInVerdict(app: App, lost: readonly string[], metrics: string): vo
 }
 
 function expectInPast(app: App, lost: readonly string[]): void {
-  const { records } = app.assessment;
+  const { records } = app.evaluator;
   const named = records.history.entries
     .filter(({ toMs }) => toMs === undefined)
     .flatMap(({ affected = [] }) => affected)
@@ -109,7 +109,7 @@ function expectOneDescription(app: App, metrics: string): void {
     expect([cards[0], status]).toEqual([expect.stringContaining(text), expect.stringContaining(text)]);
   if (!first.isMaintenance && !first.cause.isUnconfirmed)
     expect(
-      reportOf(app.assessment.records, latest)
+      reportOf(app.evaluator.records, latest)
         .todo.map(({ detail }) => detail)
         .join(),
     ).toContain(first.what);

@@ -15,7 +15,7 @@ test('the loss of all servers is one outage until their return, also across a re
       await passTimeUntil(() => Date.now() >= nextMs);
     }
   };
-  const records = () => demo.app.assessment.records;
+  const records = () => demo.app.evaluator.records;
   const expectOutage = (age: RegExp) => {
     expect(demo.app.verdict().sentence).toBe(
       'Broken: abydos, langara and orilla do not answer, and 6 services are unavailable to clients.',

@@ -98,7 +98,7 @@ describeLab('prometheus', () => {
         // Stored scrapes have no staleness markers, so the series of an earlier event need time to expire.
         const end = at + 600 * faulty.length;
         faulty.push({ at: end, text });
-        stories.set(name, { end, headline: demo.app.assessment.records.latest?.verdict.headline ?? '' });
+        stories.set(name, { end, headline: demo.app.evaluator.records.latest?.verdict.headline ?? '' });
       }
     } finally {
       await demo.close();

@@ -19,7 +19,7 @@ async function watch(...only: string[]) {
     play: (name: string) => findScenario(name).steps[0]?.act(demo.state),
     finding: (check: string) =>
       findingsOf(demo.app.verdict()).find((one) => one.check === check && one.subject.kind !== 'collector'),
-    page: (path: string) => textOf(renderRecords(path, demo.app.assessment.records)),
+    page: (path: string) => textOf(renderRecords(path, demo.app.evaluator.records)),
     /** Reads a minute later, and returns the metrics. @param kind the requests that time out */
     async read(kind?: string, times = 1, pauseMs = 62_000) {
       requests.disturbance = kind === undefined ? undefined : { kind, failure: 'is too late' };
@@ -50,7 +50,7 @@ test('a fault without facts shows their age, becomes unknown, survives a restart
   });
   expect(page('/')).toContain('98 % full, according to outdated data');
   expect(finding('StoragePoolUnavailable')).toBeUndefined();
-  expect(demo.app.assessment.records.history.entries).toContainEqual(
+  expect(demo.app.evaluator.records.history.entries).toContainEqual(
     expect.objectContaining({ check: 'StoragePoolFull', state: 'broken' }),
   );
   await demo.restart();

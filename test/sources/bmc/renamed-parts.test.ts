@@ -1,7 +1,7 @@
 import { appendFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { BmcFacts } from '../../../src/sources/bmc/facts.ts';
-import { Endings } from '../../../src/verdict/end-reasons.ts';
+import { EndReasons } from '../../../src/verdict/end-reasons.ts';
 import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import { asCluster, asserting, type Readings } from '../../support/fakes/bmc/sensor-board.ts';
 import { temporaryFile } from '../../support/temporary.ts';
@@ -42,20 +42,20 @@ async function upgrade(facts: ReturnType<typeof factsOf080>, accepted?: object) 
   if (accepted) appendFileSync(`${file}.accepted`, `${JSON.stringify({ untilMs: 1e13, ...accepted })}\n`);
   const earlierFindings = findingsOf(earlier.update(viewsOf(facts), 60_000).verdict);
   await earlier.close();
-  const assessment = start(file);
-  onTestFinished(() => assessment.close());
+  const evaluator = start(file);
+  onTestFinished(() => evaluator.close());
   let nowMs = 120_000;
-  assessment.update(viewsOf(facts, true), nowMs);
+  evaluator.update(viewsOf(facts, true), nowMs);
   return async (readings: Readings) => {
     nowMs += 60_000;
-    const { input, verdict } = assessment.update(viewsOf(asCluster(await dell.read(readings))), nowMs);
+    const { input, verdict } = evaluator.update(viewsOf(asCluster(await dell.read(readings))), nowMs);
     const faults = findingsOf(verdict).filter(({ cause }) => !cause);
     return {
       faults: faults.map(({ acceptedUntilMs, text }) => `${acceptedUntilMs ? 'accepted: ' : ''}${text}`).sort(),
       starts: faults.map(({ sinceMs }) => sinceMs),
-      history: assessment.records.history.entries.map(({ cause, toMs }) => (toMs ? `ended: ${cause}` : cause)),
+      history: evaluator.records.history.entries.map(({ cause, toMs }) => (toMs ? `ended: ${cause}` : cause)),
       accepted: verdict.acceptances?.map(({ thing }) => thing),
-      ending: new Endings(input, verdict).findRecovery(
+      ending: new EndReasons(input, verdict).findRecovery(
         earlierFindings.filter(({ cause }) => !cause),
         'any',
       )?.reason,

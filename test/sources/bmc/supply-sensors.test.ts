@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Endings } from '../../../src/verdict/end-reasons.ts';
+import { EndReasons } from '../../../src/verdict/end-reasons.ts';
 import { findingsOf, type Verdict } from '../../../src/verdict/incidents/verdict.ts';
 import {
   asCluster,
@@ -183,11 +183,11 @@ test('a supply that has left the list explains its fan', async () => {
 });
 
 test('a stopped fan does not count as repaired when its supply dies', async () => {
-  const assessment = start();
-  const before = findingsOf(assessment.update(viewsOf(await read(asus, { 'PSU1 FAN1': zero })), 0).verdict);
+  const evaluator = start();
+  const before = findingsOf(evaluator.update(viewsOf(await read(asus, { 'PSU1 FAN1': zero })), 0).verdict);
   const recoveryAfter = async (readings: Parameters<typeof read>[1], nowMs: number) => {
-    const { input, verdict } = assessment.update(viewsOf(await read(asus, readings)), nowMs);
-    return new Endings(input, verdict).findRecovery(before, 'all')?.reason;
+    const { input, verdict } = evaluator.update(viewsOf(await read(asus, readings)), nowMs);
+    return new EndReasons(input, verdict).findRecovery(before, 'all')?.reason;
   };
   expect(await recoveryAfter(lostFeed, 60_000)).toBeUndefined();
   expect(await recoveryAfter({}, 120_000)).toBe('repaired');

@@ -83,16 +83,16 @@ export class SmartHost {
   lastRunMs: number | undefined;
   bootMs = 0;
   readonly #file = temporaryFile('state.json');
-  #assessment = start(this.#file);
+  #evaluator = start(this.#file);
 
   constructor(disks?: readonly object[]) {
     this.disks = disks;
-    onTestFinished(() => this.#assessment.close());
+    onTestFinished(() => this.#evaluator.close());
   }
 
   async restart(): Promise<void> {
-    await this.#assessment.close();
-    this.#assessment = start(this.#file);
+    await this.#evaluator.close();
+    this.#evaluator = start(this.#file);
   }
 
   reboot(): void {
@@ -103,13 +103,13 @@ export class SmartHost {
   read(text: string, minutes = 15) {
     this.nowMs += minutes * MINUTE_MS;
     const page = Buffer.from(text.replaceAll(/ NOW$/gm, ` ${(this.lastRunMs ?? this.nowMs) / 1000}`));
-    const smartDrives = readSmartDrives(page, this.#assessment.memoryOf('node', 'm1'), this.nowMs, this.bootMs / 1000);
+    const smartDrives = readSmartDrives(page, this.#evaluator.memoryOf('node', 'm1'), this.nowMs, this.bootMs / 1000);
     const observed = {
       lxd: [{ target: 'm1', facts: this.disks ? { drives: decodeDisks(this.disks) } : {} }],
       node: [{ target: 'm1', facts: { ...decodeHost(page), smartDrives } }],
       ...this.others,
     };
-    const { input, verdict } = this.#assessment.update(viewsOf(observed), this.nowMs);
+    const { input, verdict } = this.#evaluator.update(viewsOf(observed), this.nowMs);
     const findings = findingsOf(verdict).filter(({ check }) => check.startsWith('Drive'));
     const drives = listDrives(input.facts);
     return {

@@ -1,6 +1,6 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { Server } from 'node:tls';
-import { Assessment } from '../../../src/verdict/evaluator.ts';
+import { Evaluator } from '../../../src/verdict/evaluator.ts';
 
 const REQUESTS = 'http.server.request.start';
 const CONNECTIONS = 'net.server.socket';
@@ -12,7 +12,7 @@ function countHandshake(message: unknown): void {
   if (socket.server instanceof Server) simulatedWork.handshakes++;
 }
 
-const { update } = Assessment.prototype;
+const { update } = Evaluator.prototype;
 
 /** Counts HTTP requests and TLS handshakes at the servers of this process, which covers every kind of client. */
 export function startMeter(): void {
@@ -20,7 +20,7 @@ export function startMeter(): void {
   subscribe(REQUESTS, countRequest);
   subscribe(CONNECTIONS, countHandshake);
   // A spy would keep all arguments and results.
-  Assessment.prototype.update = function (...args) {
+  Evaluator.prototype.update = function (...args) {
     simulatedWork.updates++;
     return update.apply(this, args);
   };
@@ -29,5 +29,5 @@ export function startMeter(): void {
 export function stopMeter(): void {
   unsubscribe(REQUESTS, countRequest);
   unsubscribe(CONNECTIONS, countHandshake);
-  Assessment.prototype.update = update;
+  Evaluator.prototype.update = update;
 }

@@ -90,7 +90,7 @@ const pages = [
 test.each(clusters)('13 months at $times times the reference cluster', async ({ maxBytes, times }) => {
   const { app, scrapeUntil, stateFile } = await watchRack('lxd', 'ceph', 'bmc', 'frr', 'switch', 'dns', 'haproxy');
   await scrapeUntil(() => expect(app.views().every(({ up }) => up)).toBe(true));
-  const { records } = app.assessment;
+  const { records } = app.evaluator;
   const before = await usedMemory();
   await simulate(records, stateFile, times);
 

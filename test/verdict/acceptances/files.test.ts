@@ -108,10 +108,10 @@ test('a state folder that is no folder is one finding', async () => {
   const folder = temporaryFile('file');
   writeFileSync(folder, '');
   const { log, warnings } = openStore();
-  const assessment = start(join(folder, 'state.json'), log);
+  const evaluator = start(join(folder, 'state.json'), log);
   const views = viewsOf({ bmc: [{ target: 'a', facts: { powerOn: true } }] });
-  assessment.update(views, 0);
-  expect(assessment.verdict(views, 0).incidents.map(({ cause }) => cause.check)).toEqual(['RackwatchStateNotSaved']);
+  evaluator.update(views, 0);
+  expect(evaluator.verdict(views, 0).incidents.map(({ cause }) => cause.check)).toEqual(['RackwatchStateNotSaved']);
   expect(warnings).toContain('cannot read the accepted findings');
-  await assessment.close();
+  await evaluator.close();
 });

@@ -13,9 +13,9 @@ const first = { check: 'DnsServiceDown', thing: 'dns.resolver.p.ns1', untilMs: 1
 function watch(acceptance: Acceptance) {
   const file = temporaryFile('state.json');
   appendAcceptances(file, [acceptance]);
-  const assessment = start(file);
+  const evaluator = start(file);
   return (observed: ObservedCluster) =>
-    findingsOf(assessment.update(viewsOf(observed), 0).verdict).flatMap(({ acceptedUntilMs, check, name }) =>
+    findingsOf(evaluator.update(viewsOf(observed), 0).verdict).flatMap(({ acceptedUntilMs, check, name }) =>
       acceptedUntilMs ? [] : [`${check} ${name}`],
     );
 }

@@ -3,7 +3,7 @@ import type { WatchedTarget } from '../../../src/checks/check.ts';
 import { type DatedFinding, findingKey } from '../../../src/checks/finding.ts';
 import { type Acceptance, covers } from '../../../src/verdict/silences/acceptances/acceptance.ts';
 import { toAcceptances } from '../../../src/verdict/silences/acceptances/files.ts';
-import { settle } from '../../../src/verdict/silences/acceptances/reconcile.ts';
+import { reconcileAcceptances } from '../../../src/verdict/silences/acceptances/reconcile.ts';
 import { findingAbout } from '../../checks/findings.ts';
 import { fakeProfile } from '../../support/fakes/profile.ts';
 
@@ -14,23 +14,26 @@ const fault = (thing: string, more: Partial<DatedFinding> = {}): DatedFinding =>
 const renamed = (thing: string, more: Partial<DatedFinding> = {}) => fault(thing, { formerId: former, ...more });
 
 const target = (name: string, more: Partial<WatchedTarget> = {}): WatchedTarget => ({
-  ...{ source: 'box', target: name, profile: fakeProfile, up: true, isPending: false, failed: [], partial: [] },
+  ...{ source: 'box', target: name, profile: fakeProfile, up: true, awaitsFirstRead: false, failed: [], partial: [] },
   ...{ timedOut: [], refused: [], denied: [], ageSeconds: 0, maxAgeMs: 180_000, watchedMs: 0 },
   ...more,
 });
-const pending = { up: false, isPending: true };
+const pending = { up: false, awaitsFirstRead: true };
 
 /** Returns a function that evaluates findings like a scrape, and returns the accepted things. */
 function stored(...acceptances: readonly Omit<Acceptance, 'untilMs'>[]) {
   const lines = { entries: acceptances.map((entry) => ({ ...entry, untilMs: 1000 })), scopes: [] as Acceptance[] };
   let previousFindings: readonly DatedFinding[] = [];
   return (findings: readonly DatedFinding[], targets = [target('a')]) => {
-    const added = settle(toAcceptances(lines), { findings, previousFindings, targets, nowMs: 0 });
+    const added = reconcileAcceptances(toAcceptances(lines), { findings, previousFindings, targets, nowMs: 0 });
     lines.entries.push(...added.entries);
     lines.scopes.push(...added.scopes);
     previousFindings = findings;
     const list = toAcceptances(lines);
-    expect(settle(list, { findings, previousFindings, targets, nowMs: 0 })).toEqual({ entries: [], scopes: [] });
+    expect(reconcileAcceptances(list, { findings, previousFindings, targets, nowMs: 0 })).toEqual({
+      entries: [],
+      scopes: [],
+    });
     return findings.flatMap((finding) => {
       const acceptance = list.get(findingKey(finding));
       return acceptance && covers(acceptance, finding, 0) ? finding.thing : [];

@@ -35,8 +35,8 @@ const appendAcceptance = (file: string, acceptance: Acceptance) => appendAccepta
 
 /** Starts a process, and returns a function that scrapes it. */
 function watch(file: string) {
-  const assessment = start(file);
-  return (observed: ObservedCluster, nowMs = 0) => assessment.update(viewsOf(observed), nowMs).verdict;
+  const evaluator = start(file);
+  return (observed: ObservedCluster, nowMs = 0) => evaluator.update(viewsOf(observed), nowMs).verdict;
 }
 
 const judge = (file: string, observed: ObservedCluster, more: Partial<CheckInput> = {}) =>

@@ -46,7 +46,9 @@ test('a fault that returns has a new period', () => {
 });
 
 test('no period ends while a target has not been read', () => {
-  expect(periodsAfter({ 2: [osd], 5: [finding('CephSilent', 5, { isPending: true })] })).toEqual(['CephOsdDown 1-']);
+  expect(periodsAfter({ 2: [osd], 5: [finding('CephSilent', 5, { awaitsFirstRead: true })] })).toEqual([
+    'CephOsdDown 1-',
+  ]);
 });
 
 test('an alert about all routers begins with the last of them', () => {

@@ -16,14 +16,14 @@ import { ceph, instance, lxd, provider, router } from '../small-cluster.ts';
 
 /** Returns a function that reads the cluster some times, and lists the alerts: `CephOsdDown`, or `CephOsdDown by cause`. */
 function serve(stepSeconds = 15, limits: LimitSettings = {}) {
-  const assessment = start(undefined, undefined, ['frr'], createLimits(limits));
+  const evaluator = start(undefined, undefined, ['frr'], createLimits(limits));
   let nowMs = Date.UTC(2026, 0);
-  return (observed: ObservedCluster, reads = 1, isPending = false) => {
+  return (observed: ObservedCluster, reads = 1, awaitsFirstRead = false) => {
     for (let read = 0; read < reads; read++) {
       nowMs += 1000 * stepSeconds;
-      assessment.update(viewsOf(structuredClone(observed), isPending), nowMs);
+      evaluator.update(viewsOf(structuredClone(observed), awaitsFirstRead), nowMs);
     }
-    return assessment.alerts
+    return evaluator.alerts
       .report([])
       ?.alerts.map(({ explanation, fault }) => (explanation ? `${fault.name} by ${explanation}` : fault.name));
   };

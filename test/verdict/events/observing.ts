@@ -10,23 +10,23 @@ export const START_MS = Date.parse('2026-12-27T04:29:00Z');
 /** A `serve` with a state file, whose reads are a minute apart. */
 export function observe(startMs = START_MS) {
   const stateFile = temporaryFile('state.json');
-  let [assessment, nowMs] = [start(stateFile), startMs];
+  let [evaluator, nowMs] = [start(stateFile), startMs];
   return {
     stateFile,
     read(observed: ObservedCluster, minutes = 1) {
       nowMs += 60_000 * minutes;
-      const evaluation = assessment.update(viewsOf(structuredClone(observed)), nowMs);
+      const evaluation = evaluator.update(viewsOf(structuredClone(observed)), nowMs);
       return {
         ...evaluation,
-        ...toEventsResponse(assessment.records.latest),
+        ...toEventsResponse(evaluator.records.latest),
         findings: findingsOf(evaluation.verdict),
         page: (url: string) =>
-          renderAt(url, observed, { ...evaluation, events: assessment.records.latest?.events ?? [] }),
+          renderAt(url, observed, { ...evaluation, events: evaluator.records.latest?.events ?? [] }),
       };
     },
     async restart() {
-      await assessment.close();
-      assessment = start(stateFile);
+      await evaluator.close();
+      evaluator = start(stateFile);
     },
   };
 }

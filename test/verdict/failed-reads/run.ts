@@ -133,7 +133,7 @@ export class Run {
   }
 
   #observe(metrics: string): Observation {
-    const { latest } = this.#demo.app.assessment.records;
+    const { latest } = this.#demo.app.evaluator.records;
     if (!latest) throw new Error('nothing was read');
     const { findings, input, verdict } = latest;
     return {

@@ -9,8 +9,8 @@ import { lxd } from '../small-cluster.ts';
 
 test('a state folder that cannot be used is one finding, until it can', async () => {
   const file = join(temporaryFolder(), 'missing', 'state.json');
-  const assessment = start(file);
-  const pass = watch(assessment);
+  const evaluator = start(file);
+  const pass = watch(evaluator);
   const { incidents, state } = pass(lxd(), 2);
   expect([state, ...incidents.map(({ title }) => title)]).toEqual([
     'degraded',
@@ -18,7 +18,7 @@ test('a state folder that cannot be used is one finding, until it can', async ()
   ]);
   mkdirSync(dirname(file));
   await eventually(() => expect(pass(lxd()).state).toBe('ok'));
-  await assessment.close();
+  await evaluator.close();
 });
 
 test.each([
@@ -30,18 +30,18 @@ test.each([
   const file = temporaryFile('state.json');
   for (const suffix of ['', '.accepted', '.verdict']) writeFileSync(file + suffix, create());
   expect(() => readState(file)).toThrow(fault);
-  const assessment = start(file);
-  expect(watch(assessment)(lxd(), 2).sentence).toContain(`${file}.accepted ${fault}`);
-  await assessment.close();
+  const evaluator = start(file);
+  expect(watch(evaluator)(lxd(), 2).sentence).toContain(`${file}.accepted ${fault}`);
+  await evaluator.close();
 });
 
 test.each(['{"cut', '{"version":2,"atMs":1,"entries":[],"spans":{}}'])('files with %s are kept', async (text) => {
   const folder = temporaryFolder();
   const suffixes = ['', '.missed', '.verdict', '.seen', '.history', '.accept'];
   for (const suffix of suffixes) writeFileSync(join(folder, `state${suffix}`), text);
-  const assessment = start(join(folder, 'state'));
-  watch(assessment)(lxd(), 2);
-  await assessment.close();
+  const evaluator = start(join(folder, 'state'));
+  watch(evaluator)(lxd(), 2);
+  await evaluator.close();
   const kept = readdirSync(folder).filter((name) => name.includes('.unreadable-'));
   expect(kept.map((name) => readFileSync(join(folder, name), 'utf8'))).toEqual(suffixes.map(() => text));
 });

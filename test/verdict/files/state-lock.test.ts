@@ -61,7 +61,7 @@ test('two processes show one outage of ten minutes, also after the second has ta
   vi.spyOn(StateLock.prototype, 'check').mockImplementation(function (this: StateLock) {
     this.other = other;
   });
-  second.assessment = start(first.stateFile);
+  second.evaluator = start(first.stateFile);
   second.nowMs += 7000;
   for (let minute = 0; minute < 20; minute++) {
     const cluster = clusterWith(minute >= 3 && minute < 13 ? { state: 'stopped' } : {});
@@ -80,7 +80,7 @@ test('two processes show one outage of ten minutes, also after the second has ta
   expectOneOutage(second);
   expect(second.page('/')).toContain('another process (pid 1 on h)');
   other = undefined;
-  await first.assessment.close();
+  await first.evaluator.close();
   expectOneOutage(second.pass(5));
   expect(second.records.latest?.verdict.state).toBe('ok');
 });

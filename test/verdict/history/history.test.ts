@@ -97,7 +97,7 @@ test('an older fault that a dead server explains keeps its own line', () => {
 test('survives a restart, and does not claim to know the time in between', () => {
   const stateFile = temporaryFile('state.json');
   play({ 10: [osd(1, 10)], 20: [osd(1, 10), osd(2, 20)], 21: [osd(1, 10), osd(2, 20)] }, stateFile).close();
-  const unread = fault('TargetSilent', 'target.ceph.a', 60, { state: 'unknown', isPending: true });
+  const unread = fault('TargetSilent', 'target.ceph.a', 60, { state: 'unknown', awaitsFirstRead: true });
   const records = play({ 60: [unread], 61: [osd(1, 10)] }, stateFile);
   expect(linesOf(records).map((line) => line.slice(0, 2))).toEqual([
     [20, 21],

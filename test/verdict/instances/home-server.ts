@@ -34,7 +34,7 @@ export class HomeServer {
   readonly #trace: Trace;
   #limits: Limits | undefined;
   readonly #changes = new Map<string, object>();
-  #assessment: ReturnType<typeof start>;
+  #evaluator: ReturnType<typeof start>;
   #lastRead = { atMs: 0, views: [] as TargetView[] };
   #passedAtMs = 0;
   #open = new Map<string, string>();
@@ -42,7 +42,7 @@ export class HomeServer {
   constructor(limits?: Limits, trace = checkedTrace()) {
     this.#trace = trace;
     this.#limits = limits;
-    this.#assessment = start(this.#stateFile, undefined, [], limits);
+    this.#evaluator = start(this.#stateFile, undefined, [], limits);
     for (const name of this.names) this.start(name, { lastUsedAt: this.nowMs / 1000 - 86_400 });
     this.pass(1);
   }
@@ -70,18 +70,18 @@ export class HomeServer {
   }
 
   get endReasons() {
-    return this.#assessment.alerts.report([])?.ended.map(({ ending }) => ending.reason);
+    return this.#evaluator.alerts.report([])?.ended.map(({ ending }) => ending.reason);
   }
 
   get records() {
-    return this.#assessment.records;
+    return this.#evaluator.records;
   }
 
   async restartRackwatch(absentMinutes = 0, limits = this.#limits): Promise<void> {
     this.#limits = limits;
-    await this.#assessment.close();
+    await this.#evaluator.close();
     this.nowMs += 60_000 * absentMinutes;
-    this.#assessment = start(this.#stateFile, undefined, [], this.#limits);
+    this.#evaluator = start(this.#stateFile, undefined, [], this.#limits);
   }
 
   /** Accepts all findings, or those of one thing, by default for a week. */
@@ -105,8 +105,8 @@ export class HomeServer {
     const stepMs = minutes > 60 ? 6000 * minutes : STEP_MS;
     for (let passedMs = 0; passedMs < 60_000 * minutes; passedMs += stepMs) {
       this.nowMs += stepMs;
-      this.verdict = this.#assessment.update(this.#read(), this.nowMs).verdict;
-      this.#trace.add((this.nowMs - this.#startMs) / 1000, scrapeAlerts(this.#assessment));
+      this.verdict = this.#evaluator.update(this.#read(), this.nowMs).verdict;
+      this.#trace.add((this.nowMs - this.#startMs) / 1000, scrapeAlerts(this.#evaluator));
       this.#notify();
     }
     return this.messages.slice(count);
@@ -139,7 +139,7 @@ export class HomeServer {
   }
 
   #notify(): void {
-    const { alerts, ended, outages } = this.#assessment.alerts.report([]) ?? expect.unreachable();
+    const { alerts, ended, outages } = this.#evaluator.alerts.report([]) ?? expect.unreachable();
     const ofOutages = outages.open.map(({ absence, ending, id, isCritical, texts: { hint, title } }) => ({
       id,
       text: `${isCritical ? 'critical' : 'warning'}: ${title}${hint && `. ${hint}`}`,

@@ -146,7 +146,7 @@ function observe(faults: Faults, results: readonly object[]): ObservedCluster {
 /** Starts with the healthy cluster, and reads it every 15 s. */
 export function serve() {
   const stateFile = temporaryFile('state');
-  let assessment = start(stateFile);
+  let evaluator = start(stateFile);
   let nowMs = Date.UTC(2026, 0);
   const successes = new Map<string, number>();
   const hold = (faults: Faults, seconds = 90) => {
@@ -155,8 +155,8 @@ export function serve() {
       const results = probe(faults);
       for (const result of results) if (!('failure' in result)) successes.set(result.name, nowMs);
       const dated = results.map((result) => ({ ...result, passedAtMs: successes.get(result.name) }));
-      const { verdict } = assessment.update(viewsOf(observe(faults, dated)), nowMs);
-      const outages = assessment.alerts.report([])?.outages.open ?? [];
+      const { verdict } = evaluator.update(viewsOf(observe(faults, dated)), nowMs);
+      const outages = evaluator.alerts.report([])?.outages.open ?? [];
       const messages = outages.map(({ isCritical, texts }) => ({ isCritical, ...texts }));
       return { ...verdict, findings: findingsOf(verdict), messages };
     };
@@ -164,8 +164,8 @@ export function serve() {
     return read();
   };
   const restart = async () => {
-    await assessment.close();
-    assessment = start(stateFile);
+    await evaluator.close();
+    evaluator = start(stateFile);
     successes.clear();
   };
   expect(hold({}).state).toBe('ok');

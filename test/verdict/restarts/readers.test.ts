@@ -14,10 +14,10 @@ import { guest } from '../guests.ts';
 function createProcesses() {
   const file = temporaryFile('state.json');
   return async <T>(read: (memory: Memory) => T): Promise<T> => {
-    const assessment = start(file);
-    const result = read(assessment.memoryOf('node', 'm1'));
-    expect(assessment.update([], 0).input.missing).toEqual([]);
-    await assessment.close();
+    const evaluator = start(file);
+    const result = read(evaluator.memoryOf('node', 'm1'));
+    expect(evaluator.update([], 0).input.missing).toEqual([]);
+    await evaluator.close();
     return result;
   };
 }

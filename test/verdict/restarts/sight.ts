@@ -15,7 +15,7 @@ export interface Sight {
 }
 
 export function look(app: App): Sight {
-  const { history, latest } = app.assessment.records;
+  const { history, latest } = app.evaluator.records;
   if (!latest) throw new Error('nothing has been read');
   const { verdict } = latest;
   const items = new Map<string, Item>([['state', { value: verdict.state }]]);
@@ -89,7 +89,7 @@ export function listDifferences(
 }
 
 /** The incidents whose start on the card is not that of their cause, of their line in the history, or of the headline. */
-export function listSecondStarts({ assessment: { records } }: App): readonly string[] {
+export function listSecondStarts({ evaluator: { records } }: App): readonly string[] {
   const { groups = [], sinceMs: headlineMs, state } = records.latest?.verdict ?? {};
   const problems = state === 'ok' || groups.some(({ sinceMs }) => sinceMs === headlineMs) ? [] : ['the headline'];
   for (const { causes, key, sinceMs } of groups.filter(({ cause }) => !cause.isUnconfirmed)) {

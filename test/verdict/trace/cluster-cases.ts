@@ -72,7 +72,7 @@ export const clusterCases = {
     const failing = withProbe({ results: [{ ...refused, passedAtMs: cluster.nowMs }] });
     cluster.stepSeconds = 0.25;
     cluster.hold(failing, 0.5);
-    cluster.note(cluster.assessment.records.latest?.verdict.state ?? '');
+    cluster.note(cluster.evaluator.records.latest?.verdict.state ?? '');
   },
   'finding.sameEvent': (cluster) => {
     history(
@@ -81,7 +81,7 @@ export const clusterCases = {
       [{ ...bOffline, ...ceph([2, 3]) }, 60],
     )(cluster);
     cluster.note(
-      `began ${(cluster.nowMs - (cluster.assessment.records.latest?.verdict.incidents[0]?.cause.sinceMs ?? 0)) / 1000} s ago`,
+      `began ${(cluster.nowMs - (cluster.evaluator.records.latest?.verdict.incidents[0]?.cause.sinceMs ?? 0)) / 1000} s ago`,
     );
   },
   'finding.effectLead': history(
@@ -102,7 +102,7 @@ export const clusterCases = {
     cluster.hold({ ...withProbe(), ...ceph() }, 60);
     cluster.hold({ ...withProbe(), ...ceph([4]) }, 120);
     cluster.hold({ ...withProbe({ results: [{ ...refused, passedAtMs: cluster.nowMs }] }), ...ceph([4]) }, 60);
-    const [incident] = cluster.assessment.records.latest?.verdict.groups ?? [];
+    const [incident] = cluster.evaluator.records.latest?.verdict.groups ?? [];
     cluster.note(`at the same time: ${incident?.coincident?.title ?? 'nothing'}`);
   },
   'outage.for': history(healthy, [webDown, 90]),
@@ -146,7 +146,7 @@ export const clusterCases = {
   'outage.keepFiringFor': crashAndRepair,
   'outage.keepResolved': (cluster) => {
     history(healthy, [webDown, 60], [healthy, 400])(cluster);
-    cluster.note(`${cluster.assessment.alerts.report([])?.outages.all.length} outages are remembered`);
+    cluster.note(`${cluster.evaluator.alerts.report([])?.outages.all.length} outages are remembered`);
   },
   'alert.confirmingRead': (cluster) => {
     cluster.hold(healthy, 60);
@@ -178,6 +178,6 @@ export const clusterCases = {
     history(healthy, [webDown, 15])(cluster);
     await cluster.restart(240);
     cluster.hold(webDown, 5);
-    cluster.note(`${cluster.assessment.alerts.openOutages.length} open outages`);
+    cluster.note(`${cluster.evaluator.alerts.openOutages.length} open outages`);
   },
 } satisfies Partial<Record<DelayName, Case>>;

@@ -2,7 +2,7 @@ import { expect, onTestFinished } from 'vitest';
 import { groupBy } from '../../../src/engine/list-at.ts';
 import type { Emit } from '../../../src/engine/metric.ts';
 import { emitAlerts } from '../../../src/telemetry/alert-metrics.ts';
-import type { Assessment } from '../../../src/verdict/evaluator.ts';
+import type { Evaluator } from '../../../src/verdict/evaluator.ts';
 
 /*
  * A trace records when each alert and outage changes, and why. It only reads the metrics on which the rules act, so it
@@ -70,10 +70,10 @@ export const parseSamples = (page: string): readonly Sample[] =>
   );
 
 /** What a scrape would get now. */
-export function scrapeAlerts(assessment: Assessment): readonly Sample[] {
+export function scrapeAlerts(evaluator: Evaluator): readonly Sample[] {
   const samples: Sample[] = [];
   const emit: Emit = ({ name }, labels, value) => void samples.push({ family: name, labels: { ...labels }, value });
-  emitAlerts(emit, assessment.alerts.report(['lxd']) ?? expect.unreachable());
+  emitAlerts(emit, evaluator.alerts.report(['lxd']) ?? expect.unreachable());
   return samples;
 }
 

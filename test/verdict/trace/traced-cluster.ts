@@ -10,7 +10,7 @@ export class TracedCluster {
   readonly #startMs = Date.parse('2027-01-01');
   nowMs = this.#startMs;
   stepSeconds = 5;
-  assessment = start(this.stateFile);
+  evaluator = start(this.stateFile);
   readonly #trace: Trace;
 
   constructor(trace: Trace) {
@@ -22,8 +22,8 @@ export class TracedCluster {
     for (let passed = 0; passed < seconds; passed += this.stepSeconds) {
       this.nowMs += 1000 * this.stepSeconds;
       const views: TargetView[] = [...viewsOf(structuredClone(observed)), ...viewsOf(unread, true)];
-      this.assessment.update(views, this.nowMs);
-      this.#trace.add((this.nowMs - this.#startMs) / 1000, scrapeAlerts(this.assessment));
+      this.evaluator.update(views, this.nowMs);
+      this.#trace.add((this.nowMs - this.#startMs) / 1000, scrapeAlerts(this.evaluator));
     }
   }
 
@@ -33,8 +33,8 @@ export class TracedCluster {
   }
 
   async restart(absentSeconds: number): Promise<void> {
-    await this.assessment.close();
+    await this.evaluator.close();
     this.nowMs += 1000 * absentSeconds;
-    this.assessment = start(this.stateFile);
+    this.evaluator = start(this.stateFile);
   }
 }

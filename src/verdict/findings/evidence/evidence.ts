@@ -7,7 +7,7 @@ import { gapsAfterRestart, withUndiscovered } from './after-restart.ts';
 import { type Gap, hasGap, type Variant, withLostFacts, withoutOldFacts, withoutSamples } from './gaps.ts';
 
 /** For each finding, by its key, the targets with the facts from which it followed. */
-export type Sightings = ReadonlyMap<string, readonly TargetView[]>;
+export type LastSeenIn = ReadonlyMap<string, readonly TargetView[]>;
 
 export interface EvidenceInput extends Cluster {
   readonly views: readonly TargetView[];
@@ -17,7 +17,7 @@ export interface EvidenceInput extends Cluster {
   readonly past: {
     readonly atMs: number;
     readonly findings: readonly DatedFinding[];
-    readonly sightings: Sightings;
+    readonly lastSeenIn: LastSeenIn;
     readonly unread: readonly string[];
   };
   /** Runs all checks on other facts. */
@@ -68,9 +68,9 @@ export class EvidenceOfReads implements Evidence {
     return { readAtMs, unread: gaps.map(({ id }) => id), isExpired };
   }
 
-  /** The sightings for the next verdict. */
-  sightingsOf(findings: readonly DatedFinding[]): Sightings {
-    const sightings = new Map<string, readonly TargetView[]>();
+  /** For the next verdict: the reads that have last shown each finding. */
+  lastSeenInOf(findings: readonly DatedFinding[]): LastSeenIn {
+    const lastSeenIn = new Map<string, readonly TargetView[]>();
     const { views } = this.#input;
     // Findings with the same views share the copy, and so one run of the checks.
     const copies = new Map<readonly TargetView[], readonly TargetView[]>();
@@ -83,23 +83,24 @@ export class EvidenceOfReads implements Evidence {
       const seen = variant?.views ?? views;
       const copy = copies.get(seen) ?? seen.map(withoutSamples);
       copies.set(seen, copy);
-      sightings.set(key, copy);
+      lastSeenIn.set(key, copy);
     }
-    return sightings;
+    return lastSeenIn;
   }
 
   /** Undefined for a finding of an earlier process. */
   #variantFor(key: string): Variant | undefined {
     const { past, profiles } = this.#input;
-    const sighting = past.sightings.get(key);
-    if (sighting && !this.#withLost.has(sighting))
-      this.#withLost.set(sighting, withLostFacts(this.#expectedViews, sighting, profiles));
-    return sighting && this.#withLost.get(sighting);
+    const lastViews = past.lastSeenIn.get(key);
+    if (lastViews && !this.#withLost.has(lastViews))
+      this.#withLost.set(lastViews, withLostFacts(this.#expectedViews, lastViews, profiles));
+    return lastViews && this.#withLost.get(lastViews);
   }
 
   #shows(variant: Variant, finding: Finding): boolean {
     const results =
-      this.#results.get(variant) ?? new Map(this.#input.findWith(variant.views).map((one) => [findingKey(one), one]));
+      this.#results.get(variant) ??
+      new Map(this.#input.findWith(variant.views).map((fault) => [findingKey(fault), fault]));
     this.#results.set(variant, results);
     const found = results.get(findingKey(finding));
     return found !== undefined && !isWorse(finding.state, (found.ifConfirmed ?? found).state);

@@ -106,7 +106,7 @@ function hasLostFacts(read: CollectorRead, old: CollectorRead): boolean {
 export const withReachabilityOf = (real: FactsView, variant: FactsView): FactsView => ({
   of: (source) => variant.of(source),
   reachability(source) {
-    const asked = new Map(real.reachability(source).map((one) => [one.target, one]));
-    return variant.reachability(source).map((one) => asked.get(one.target) ?? one);
+    const asked = new Map(real.reachability(source).map((entry) => [entry.target, entry]));
+    return variant.reachability(source).map((entry) => asked.get(entry.target) ?? entry);
   },
 });

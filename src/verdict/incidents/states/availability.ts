@@ -61,8 +61,8 @@ function judgeInstance(instance: InstanceFacts, states: States): Judgement {
     return { condition: 'down', faults: [...outages, ...faultsOfCuts<DatedFinding>(cuts)], cuts };
   }
   // A daemon in the instance can be out of service too.
-  const own = findings.filter((finding) => finding.thing === thing.id);
-  const stops = own.filter(
+  const ofThing = findings.filter((finding) => finding.thing === thing.id);
+  const stops = ofThing.filter(
     ({ check, isOutOfService }) => isOutOfService || check === 'InstanceDown' || check === 'InstanceEndedByItself',
   );
   if (stops.length > 0) return judgeFailure(stops);
@@ -145,9 +145,9 @@ export function listAvailability(judged: Judged, earlier: readonly Availability[
   return [
     { ...MONITORING, condition: isRead ? 'up' : 'unknown' },
     ...(hasLoneProject(input)
-      ? instances.map((one) => ({ ...one, title: withoutDefaultProject(one.name) }))
+      ? instances.map((item) => ({ ...item, title: withoutDefaultProject(item.name) }))
       : instances),
-    ...listProbes(input).map((one): Availability => ({ kind: 'probe', name: one.name, ...judgeProbe(one, states) })),
+    ...listProbes(input).map((item): Availability => ({ kind: 'probe', name: item.name, ...judgeProbe(item, states) })),
     ...facts.of(dnsFacts).flatMap(({ facts: { server }, target: name, up }): Availability | [] => {
       if (!server || !up) return [];
       return { kind: 'dns', name, ...judgeDns(server, states) };

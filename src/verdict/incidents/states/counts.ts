@@ -12,6 +12,8 @@ export interface InstanceCounts {
 
 export function countInstances(instances: readonly InstanceFacts[], states: States): InstanceCounts {
   const running = instances.filter(isRunning);
-  const affected = states.hasFaults ? running.filter((one) => states.of(instanceThing(one)) === 'broken') : [];
+  const affected = states.hasFaults
+    ? running.filter((instance) => states.of(instanceThing(instance)) === 'broken')
+    : [];
   return { running: running.length, total: instances.length, affected: affected.length || undefined };
 }

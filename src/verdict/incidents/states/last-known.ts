@@ -20,7 +20,7 @@ export function updateLastKnown(earlier: LastKnown, input: CheckInput, storedAtM
   const { facts, nowMs, targets } = input;
   if (!targets.some(({ source }) => source === 'lxd' || source === 'incus')) return {};
   const read = <K extends 'members' | 'instances'>(key: K) => {
-    const target = facts.of(lxdFacts).find((one) => one.facts[key]);
+    const target = facts.of(lxdFacts).find((candidate) => candidate.facts[key]);
     const items = target?.facts[key];
     return items && { items, readAtMs: nowMs - 1000 * target.ageSeconds, isCurrent: target.up };
   };

@@ -48,8 +48,10 @@ export function partsOfThing(facts: FactsView, thing: Thing): readonly Thing[] {
       return ofDevice(switchFacts.source, kindsOfSwitch);
     case 'network': {
       const { network } = gatewaysByNetwork(facts).get(name) ?? {};
-      const own = [thing, thingOf('listener', ...keys)];
-      return network === undefined ? own : [...own, thingOf('gateway', network), thingOf('network', network)];
+      const withListener = [thing, thingOf('listener', ...keys)];
+      return network === undefined
+        ? withListener
+        : [...withListener, thingOf('gateway', network), thingOf('network', network)];
     }
     case 'pool': {
       const pool = poolNamed(facts, name);

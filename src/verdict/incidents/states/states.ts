@@ -100,7 +100,8 @@ export class States {
   /** Returns a test for the findings behind the state of a thing: its own, and those that cut its paths. */
   concerning(thing: Thing): (finding: DatedFinding) => boolean {
     const findings = new Set([...this.findingsOf(thing), ...this.cutsOf(thing).map(({ fault }) => fault)]);
-    return (finding) => findings.has(finding) || finding.affects?.some((one) => one.thing === thing.id) === true;
+    return (finding) =>
+      findings.has(finding) || finding.affects?.some((affected) => affected.thing === thing.id) === true;
   }
 
   pathsOf(thing: Thing): readonly Path[] {
@@ -134,7 +135,7 @@ export class States {
       reading !== 'off' &&
       !this.#isListedAsStopped(thing) &&
       !faults.some((fault) => fault.isMaintenance && fault.thing === thing.id);
-    const isAccepted = ({ fault }: Step) => faults.some((own) => own === fault) && look === 'accepted';
+    const isAccepted = ({ fault }: Step) => faults.some((ofThing) => ofThing === fault) && look === 'accepted';
     return isInUse && !this.cutsOf(thing).every(isAccepted) ? 'broken' : look;
   }
 

@@ -20,17 +20,17 @@ export interface Situation {
  * Completes the acceptances that were stored without knowledge of the fault: by an earlier release, or without a
  * running process. Ends those that were only meant until their fault ends. Returns the lines to add. This is a pure function.
  */
-export function settle(acceptances: AcceptanceList, situation: Situation): AcceptanceLines {
+export function reconcileAcceptances(acceptances: AcceptanceList, situation: Situation): AcceptanceLines {
   const entries: Acceptance[] = [];
   const scopes: Acceptance[] = [];
   const open = [...acceptances.values()].filter((acceptance) => isInForce(acceptance, situation.nowMs));
   const byKey = new Map(open.length === 0 ? [] : situation.findings.map((finding) => [finding.key, finding]));
   for (const acceptance of open) {
-    const { heirs, settled } = settleOne(acceptance, byKey.get(findingKey(acceptance)), situation);
-    // An acceptance without a revision is from an earlier release, and so older than that of the heir.
-    const inherited = heirs
+    const { successors, settled } = settleOne(acceptance, byKey.get(findingKey(acceptance)), situation);
+    // An acceptance without a revision is from an earlier release, and so older than that of the successor.
+    const inherited = successors
       .filter(({ key }) => acceptance.revision !== undefined || !acceptances.has(key))
-      .map((heir) => inherit(acceptance, heir));
+      .map((successor) => inherit(acceptance, successor));
     entries.push(...inherited);
     if (isOver(acceptance, situation)) entries.push(revoked(acceptance));
     scopes.push(...inherited, ...(isSameScope(settled, acceptance) ? [] : [settled]));
@@ -55,18 +55,21 @@ const isSameScope = (a: Acceptance, b: Acceptance): boolean =>
 interface Outcome {
   readonly settled: Acceptance;
   /** Findings with other ids that the acceptance means. */
-  readonly heirs: readonly DatedFinding[];
+  readonly successors: readonly DatedFinding[];
 }
 
 function settleOne(acceptance: Acceptance, finding: DatedFinding | undefined, situation: Situation): Outcome {
   const isSplit = situation.splitThings?.some(({ formerThing }) => formerThing === acceptance.thing);
   if (isSplit) return settleSplit(acceptance, situation);
-  const { heirs, unread } = findRenamed(acceptance, situation);
-  if (finding) return { heirs, settled: { ...narrow(acceptance, finding), unread } };
-  const named = acceptance.state === undefined && heirs.length === 0 ? findNamed(acceptance, situation) : [];
-  if (heirs.length + named.length === 0) return { heirs, settled: { ...acceptance, unread } };
+  const { successors, unread } = findRenamed(acceptance, situation);
+  if (finding) return { successors, settled: { ...narrow(acceptance, finding), unread } };
+  const named = acceptance.state === undefined && successors.length === 0 ? findNamed(acceptance, situation) : [];
+  if (successors.length + named.length === 0) return { successors, settled: { ...acceptance, unread } };
   // An ambiguous name must not wait until one of its findings is left.
-  return { heirs: named.length === 1 ? named : heirs, settled: { ...acceptance, unread: [], isReplaced: true } };
+  return {
+    successors: named.length === 1 ? named : successors,
+    settled: { ...acceptance, unread: [], isReplaced: true },
+  };
 }
 
 /**
@@ -75,31 +78,31 @@ function settleOne(acceptance: Acceptance, finding: DatedFinding | undefined, si
  */
 function settleSplit(acceptance: Acceptance, { findings, nowMs, previousFindings, splitThings }: Situation): Outcome {
   const settled = { ...acceptance, unread: [], isReplaced: true };
-  const [heir, ...others] = findings.filter((finding) => wasFiledUnder(finding, acceptance));
-  if (!heir || others.length > 0 || !covers(acceptance, heir, nowMs)) return { heirs: [], settled };
+  const [successor, ...others] = findings.filter((finding) => wasFiledUnder(finding, acceptance));
+  if (!successor || others.length > 0 || !covers(acceptance, successor, nowMs)) return { successors: [], settled };
   const earlier = previousFindings.find(({ key }) => key === findingKey(acceptance));
-  const formerName = splitThings?.find(({ thing }) => thing === heir.thing)?.formerName;
-  return { heirs: earlier && earlier.name !== formerName ? [] : [heir], settled };
+  const formerName = splitThings?.find(({ thing }) => thing === successor.thing)?.formerName;
+  return { successors: earlier && earlier.name !== formerName ? [] : [successor], settled };
 }
 
 const wasFiledUnder = ({ formerId }: DatedFinding, acceptance: Acceptance): boolean =>
   formerId !== undefined && findingKey(formerId) === findingKey(acceptance);
 
 /** Limits the acceptance to the state and the items that are first seen. */
-function narrow(acceptance: Acceptance, { isPending, isUnconfirmed, items, state }: DatedFinding): Acceptance {
-  if (isPending || isUnconfirmed) return acceptance;
+function narrow(acceptance: Acceptance, { awaitsFirstRead, isUnconfirmed, items, state }: DatedFinding): Acceptance {
+  if (awaitsFirstRead || isUnconfirmed) return acceptance;
   return { ...acceptance, state: acceptance.state ?? state, items: acceptance.items ?? items };
 }
 
-function inherit(former: Acceptance, heir: DatedFinding): Acceptance {
+function inherit(former: Acceptance, successor: DatedFinding): Acceptance {
   const { endsAfterRecovery, endsWithFault, state: formerState, untilMs } = former;
   const end = { untilMs, endsWithFault, endsAfterRecovery };
-  const acceptance = narrow({ check: heir.check, thing: heir.thing, ...end, unread: [] }, heir);
-  return formerState && isWorse(heir.state, formerState) ? { ...acceptance, state: formerState } : acceptance;
+  const acceptance = narrow({ check: successor.check, thing: successor.thing, ...end, unread: [] }, successor);
+  return formerState && isWorse(successor.state, formerState) ? { ...acceptance, state: formerState } : acceptance;
 }
 
 function findNamed({ check, thing }: Acceptance, { findings }: Situation): readonly DatedFinding[] {
-  const candidates = findings.filter((finding) => finding.check === check && !finding.isPending);
+  const candidates = findings.filter((finding) => finding.check === check && !finding.awaitsFirstRead);
   return findByName(candidates, thing);
 }
 
@@ -109,12 +112,15 @@ function findNamed({ check, thing }: Acceptance, { findings }: Situation): reado
  */
 function findRenamed(acceptance: Acceptance, { findings, previousFindings, targets }: Situation) {
   const { unread: before } = acceptance;
-  if (before?.length === 0) return { heirs: [], unread: before };
+  if (before?.length === 0) return { successors: [], unread: before };
   const renamed = findings.filter((finding) => wasFiledUnder(finding, acceptance));
-  if (before === undefined) return { heirs: renamed, unread: renamed.length > 0 ? [] : targets.flatMap(listUnread) };
+  if (before === undefined)
+    return { successors: renamed, unread: renamed.length > 0 ? [] : targets.flatMap(listUnread) };
   const { hasFirstRead, unread } = followReads(new Set(before), targets);
-  const heirs = hasFirstRead ? renamed.filter((heir) => !previousFindings.some(({ key }) => key === heir.key)) : [];
-  return { heirs, unread: heirs.length > 0 ? [] : unread };
+  const successors = hasFirstRead
+    ? renamed.filter((successor) => !previousFindings.some(({ key }) => key === successor.key))
+    : [];
+  return { successors, unread: successors.length > 0 ? [] : unread };
 }
 
 const idOf = ({ source, target }: WatchedTarget, collector = ''): string => `${source} ${target} ${collector}`;

@@ -22,7 +22,7 @@ export class Recoveries {
   #all: ReadonlyMap<string, StoredRecovery & { readonly workedAtMs?: number | undefined }>;
 
   constructor(stored: readonly StoredRecovery[] = []) {
-    this.#all = new Map(stored.map((one) => [one.key, one]));
+    this.#all = new Map(stored.map((recovery) => [recovery.key, recovery]));
   }
 
   /** The keys of the acceptances that can end. */
@@ -41,18 +41,20 @@ export class Recoveries {
     const next = watched.map((acceptance) => {
       const key = findingKey(acceptance);
       // A lesser finding, such as the lost requests of a probe, can linger long after the last failure.
-      const fault = findings.find((one) => isFaultOf(acceptance, one) && (one.key === key || one.state === 'broken'));
+      const fault = findings.find(
+        (finding) => isFaultOf(acceptance, finding) && (finding.key === key || finding.state === 'broken'),
+      );
       if (fault) return { key, subject: fault.subject, healthyMs: 0 };
       const { healthyMs = 0, subject = opaqueThing(acceptance.thing), workedAtMs = nowMs } = this.#all.get(key) ?? {};
       if (!isSeenWorking({ check: acceptance.check, subject }, input, verdict)) return { key, subject, healthyMs };
       return { key, subject, healthyMs: healthyMs + Math.min(nowMs - workedAtMs, MAX_STEP_MS), workedAtMs: nowMs };
     });
-    this.#all = new Map(next.map((one) => [one.key, one]));
+    this.#all = new Map(next.map((recovery) => [recovery.key, recovery]));
   }
 
   /** The time until the next update doesn't count. */
   interrupt(): void {
-    this.#all = new Map(this.toStored().map((one) => [one.key, one]));
+    this.#all = new Map(this.toStored().map((recovery) => [recovery.key, recovery]));
   }
 
   toStored(): readonly StoredRecovery[] {

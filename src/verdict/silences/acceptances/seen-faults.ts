@@ -116,7 +116,7 @@ export class SeenFaults {
     if (stateFile === undefined) return;
     this.#updatedAtMs = nowMs;
     this.#scopes = scopes;
-    const current = findings.filter(({ isPending }) => !isPending).map(toSeenFault);
+    const current = findings.filter(({ awaitsFirstRead }) => !awaitsFirstRead).map(toSeenFault);
     const keys = new Set(current.map(findingKey));
     // The faults stay sorted by their end, so the limit removes the oldest ones.
     const ended = this.#faults
@@ -124,7 +124,7 @@ export class SeenFaults {
       .map((fault) => (fault.endedMs === undefined ? { ...fault, endedMs: nowMs } : fault));
     this.#faults = [...current, ...ended].slice(0, MAX_FAULTS);
     // Checks combine several sources, so one that has not been read can hide faults of all.
-    const isComplete = current.length <= MAX_FAULTS && !targets.some(({ isPending }) => isPending);
+    const isComplete = current.length <= MAX_FAULTS && !targets.some(({ awaitsFirstRead }) => awaitsFirstRead);
     const content = { completeSources: isComplete ? [...sources] : [], faults: [...this.#faults], scopes };
     const text = JSON.stringify(content);
     if (text === this.#writtenText && Math.abs(nowMs - this.#writtenAtMs) < HEARTBEAT_MS) return;

@@ -2,7 +2,7 @@ import { asConfirmed } from '../../../checks/confirmation.ts';
 import { type DatedFinding, findingKey } from '../../../checks/finding.ts';
 import { type Availability, isLostInstance } from '../../incidents/states/availability.ts';
 import type { PlannedWork } from './work.ts';
-import type { Reach } from './work-scope.ts';
+import type { WorkScope } from './work-scope.ts';
 
 export interface Judged {
   readonly findings: readonly DatedFinding[];
@@ -10,39 +10,39 @@ export interface Judged {
 }
 
 /** Turns the faults that planned work covers into a maintenance. See "Planned work" in docs/detection.md. */
-export function applyPlannedWork(reach: Reach, judged: Judged, previous: readonly DatedFinding[]): Judged {
-  const workOf = prepareCover(reach, judged, previous);
+export function applyPlannedWork(workScope: WorkScope, judged: Judged, previous: readonly DatedFinding[]): Judged {
+  const workOf = prepareCover(workScope, judged, previous);
   const covered = new Map<unknown, DatedFinding>();
   for (const finding of judged.findings) {
     const work = workOf(finding);
     if (work) covered.set(finding, asMaintenance(finding, work));
   }
   const replace = (finding: DatedFinding) => covered.get(finding) ?? finding;
-  const availability = judged.availability.map((one): Availability => {
-    if (!one.faults?.some((fault) => covered.has(fault))) return one;
-    const others = one.faults.filter((fault) => !covered.has(fault));
-    if (one.condition !== 'down') return { ...one, faults: one.faults.map(replace) };
-    if (others.length > 0) return { ...one, faults: others };
-    return { ...one, condition: 'planned', faults: one.faults.map(replace), cuts: [] };
+  const availability = judged.availability.map((entry): Availability => {
+    if (!entry.faults?.some((fault) => covered.has(fault))) return entry;
+    const others = entry.faults.filter((fault) => !covered.has(fault));
+    if (entry.condition !== 'down') return { ...entry, faults: entry.faults.map(replace) };
+    if (others.length > 0) return { ...entry, faults: others };
+    return { ...entry, condition: 'planned', faults: entry.faults.map(replace), cuts: [] };
   });
   return { findings: judged.findings.map(replace), availability };
 }
 
-function prepareCover(reach: Reach, { availability, findings }: Judged, previous: readonly DatedFinding[]) {
-  const lostElsewhere = availability.filter((one) => isLostInstance(one) && !reach.ofInstance(one.name));
+function prepareCover(workScope: WorkScope, { availability, findings }: Judged, previous: readonly DatedFinding[]) {
+  const lostElsewhere = availability.filter((entry) => isLostInstance(entry) && !workScope.ofInstance(entry.name));
   const harmful = new Set(lostElsewhere.flatMap(({ faults = [] }) => faults));
   const byKey = new Map(findings.map((finding) => [finding.key, finding]));
   const coveredBefore = new Map(previous.map(({ key, work }) => [key, work?.thing]));
   const workOf = (finding: DatedFinding, cause?: DatedFinding): PlannedWork | undefined => {
     if (harmful.has(finding)) return undefined;
-    const own = reach.ofFinding(finding);
-    if (own) return own;
-    if (asConfirmed(finding).state === 'broken') return cause && workOf(cause) && reach.ofAllServers;
+    const directWork = workScope.ofFinding(finding);
+    if (directWork) return directWork;
+    if (asConfirmed(finding).state === 'broken') return cause && workOf(cause) && workScope.ofAllServers;
     // An effect can outlast its cause, as the recovery of Ceph does.
-    return cause ? workOf(cause) : reach.ofThing(coveredBefore.get(finding.key) ?? '');
+    return cause ? workOf(cause) : workScope.ofThing(coveredBefore.get(finding.key) ?? '');
   };
   return (finding: DatedFinding) =>
-    finding.isPending ? undefined : workOf(finding, finding.cause && byKey.get(findingKey(finding.cause)));
+    finding.awaitsFirstRead ? undefined : workOf(finding, finding.cause && byKey.get(findingKey(finding.cause)));
 }
 
 function asMaintenance(finding: DatedFinding, { thing, untilMs }: PlannedWork): DatedFinding {

@@ -9,7 +9,7 @@ import { hasFailed, isInService } from '../../../model/instances.ts';
 import { timing } from '../../../model/timing.ts';
 import type { InstanceFacts } from '../../../sources/lxd/facts.ts';
 import type { PlannedWork } from './work.ts';
-import { Reach } from './work-scope.ts';
+import { WorkScope } from './work-scope.ts';
 
 /* A requested stop normally ends the expectation that an instance runs. During planned work it only suspends it. */
 
@@ -61,15 +61,17 @@ export function learnReminders(
   const awaited = readAwaited(memory);
   if (!instances || announced.length + begun.size + awaited.size === 0) return;
   for (const work of announced.filter(({ thing }) => !begun.has(thing))) {
-    const reach = new Reach([work], input);
-    for (const instance of instances.filter((one) => reach.ofInstance(instanceName(one)) && wasExpected(one)))
+    const workScope = new WorkScope([work], input);
+    for (const instance of instances.filter(
+      (candidate) => workScope.ofInstance(instanceName(candidate)) && wasExpected(candidate),
+    ))
       awaited.set(instanceName(instance), { fromMs: work.untilMs, isDue: false, thing: work.thing });
   }
-  const reach = new Reach(announced, input);
+  const workScope = new WorkScope(announced, input);
   const entries = new Map<string, string>();
   for (const [name, { fromMs, isDue, thing }] of awaited) {
     // An evacuation may have moved the instance out of its work.
-    const work = reach.ofThing(thing) ?? reach.ofInstance(name);
+    const work = workScope.ofThing(thing) ?? workScope.ofInstance(name);
     const endMs = work?.untilMs ?? Math.min(fromMs, Math.floor(input.nowMs));
     if (work || isStillAwaited(name, endMs, input)) entries.set(name, `${endMs} ${isDue || !work} ${thing}`);
   }

@@ -33,7 +33,7 @@ function targetOf({ part, subject: { keys, kind } }: DatedFinding): string {
 }
 
 /** Looks up the work that was announced for something itself, whatever the cause of its fault is. */
-export class Reach {
+export class WorkScope {
   /** Work on the only server, or on each one. */
   readonly ofAllServers: Work;
   readonly #facts: CheckInput['facts'];
@@ -47,7 +47,9 @@ export class Reach {
     this.#facts = facts;
     this.#byThing = new Map(announced.map((work) => [work.thing, work]));
     this.#serverIds = new Set(members.map((name) => thingId('server', name)));
-    this.#instanceNames = new Map(knownInstances(facts)?.map((one) => [instanceThing(one).id, instanceName(one)]));
+    this.#instanceNames = new Map(
+      knownInstances(facts)?.map((instance) => [instanceThing(instance).id, instanceName(instance)]),
+    );
     this.ofAllServers = this.ofThing(EVERYTHING.thing) ?? sharedBy(members.map((name) => this.#ofServer(name)));
   }
 

@@ -91,9 +91,9 @@ test('the files of aac7411 accept the sensors that are faulty at the upgrade, wi
     return { bmc: [{ target: 'orilla', facts: { member: 'orilla', powerOn: true, faultySensors } }] };
   };
   const scrapeAfterStart = (nowMs: number, ...names: readonly string[]) => {
-    const assessment = start(file);
-    assessment.update(viewsOf(orilla(), true), nowMs);
-    const findings = findingsOf(assessment.update(viewsOf(orilla(...names)), nowMs).verdict);
+    const evaluator = start(file);
+    evaluator.update(viewsOf(orilla(), true), nowMs);
+    const findings = findingsOf(evaluator.update(viewsOf(orilla(...names)), nowMs).verdict);
     return findings.map(({ acceptedUntilMs, name, sinceMs }) => [name, sinceMs, acceptedUntilMs]);
   };
   const cpu = ['CPU of orilla', 1_798_273_635_414, 32_503_679_999_000];

@@ -68,7 +68,7 @@ test('a stop directly after a hang stores what has waited', async () => {
   hangAfter(0);
   serving.pass(20).pass(10, down);
   recover();
-  await serving.assessment.close();
+  await serving.evaluator.close();
   expect(readFileSync(`${serving.stateFile}.verdict`, 'utf8')).toContain('p/web');
   expect(serving.restart(0, 'KILL').pass(0, down).minutesOf('p/db')).toEqual({ up: 31 });
 });

@@ -14,7 +14,7 @@ import { ceph, instance, lxd } from '../../../verdict/small-cluster.ts';
 /** A service that reads given facts once a minute. */
 class Service {
   readonly file = temporaryFile('state.json');
-  assessment = start(this.file);
+  evaluator = start(this.file);
   nowMs = 1e12;
   maxAgeMs = 3 * MINUTE_MS;
   #firstReadMs: number | undefined;
@@ -29,21 +29,21 @@ class Service {
         ...view,
         ...ages,
       }));
-      this.assessment.update(views, this.nowMs);
+      this.evaluator.update(views, this.nowMs);
     }
-    const faults = findingsOf(this.verdict).filter((one) => one.state !== 'info' && !one.isPending);
+    const faults = findingsOf(this.verdict).filter((one) => one.state !== 'info' && !one.awaitsFirstRead);
     return faults.map(({ check, sinceMs, state }) => `${check} ${state} ${sinceMs}`);
   }
 
   get verdict() {
-    return this.assessment.records.latest?.verdict ?? expect.unreachable();
+    return this.evaluator.records.latest?.verdict ?? expect.unreachable();
   }
 
   /** Like `kill -9`. */
   restart(minutes = 0): void {
     this.nowMs += minutes * MINUTE_MS;
     this.#firstReadMs = undefined;
-    this.assessment = start(this.file);
+    this.evaluator = start(this.file);
   }
 
   /** Release 0.6 has stored no counts. */
@@ -76,7 +76,7 @@ describe.each([
     const { before, service } = startLoop();
     interrupt(service);
     for (let count = 0; count < 9; count++) expect(service.read(restarted(count, service.nowMs), 4)).toEqual(before);
-    expect(service.assessment.records.history.entries).toHaveLength(1);
+    expect(service.evaluator.records.history.entries).toHaveLength(1);
     expect(service.read(restarted(8, service.nowMs), 30)).toEqual([]);
   });
 
@@ -114,11 +114,11 @@ describe.each([
     service.read(offline, 2);
     interrupt(service);
     service.read(offline);
-    service.assessment.followClock(60 * MINUTE_MS);
+    service.evaluator.followClock(60 * MINUTE_MS);
     service.nowMs += 60 * MINUTE_MS;
     service.read(offline);
     const [card] = service.verdict.groups;
-    const lines = service.assessment.records.history.entries.map(({ fromMs }) => fromMs);
+    const lines = service.evaluator.records.history.entries.map(({ fromMs }) => fromMs);
     expect(card?.cause.check).toBe('MemberOffline');
     expect([service.verdict.sinceMs, card?.sinceMs, card?.cause.sinceMs, ...lines]).toEqual(Array(4).fill(firstSignMs));
   });

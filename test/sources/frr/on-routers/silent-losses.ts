@@ -12,11 +12,11 @@ export function testSilentLosses(version: FrrVersion): void {
   function watchRouter() {
     const frr = openFrr({ routers: [{ name: 'r1', sockets: socketsOf(version, 'r1') }], roles: { transit: [64500] } });
     onTestFinished(() => frr.close());
-    const assessment = start();
+    const evaluator = start();
     let minutes = 0;
     return async () => {
       const [facts = {}] = (await frr.scrape()).facts;
-      const { verdict } = assessment.update(viewsOf({ frr: [{ target: 'r1', facts }] }), 60_000 * minutes++);
+      const { verdict } = evaluator.update(viewsOf({ frr: [{ target: 'r1', facts }] }), 60_000 * minutes++);
       return {
         facts,
         outages: findingsOf(verdict).flatMap(({ details, state, thing }) =>

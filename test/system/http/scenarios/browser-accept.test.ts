@@ -21,7 +21,7 @@ async function startWithCrash() {
   const webFile = temporaryFile('web.yml');
   writeFileSync(webFile, `basic_auth_users:\n  owner: ${bcrypt.hashSync('secret', 4)}\n`);
   const { app, rack, scrapeUntil, server, stateFile } = await watchRackWith(loadWebConfig(webFile), ['lxd']);
-  await scrapeUntil((findings) => expect(findings.filter(({ isPending }) => isPending)).toEqual([]));
+  await scrapeUntil((findings) => expect(findings.filter(({ awaitsFirstRead }) => awaitsFirstRead)).toEqual([]));
   cause('start-fails')(rack.state);
   await scrapeUntil((findings) => expect(findings.map(({ state }) => state)).toContain('broken'));
   Object.assign(app.config, { accept_by_http: true });
