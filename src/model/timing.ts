@@ -66,6 +66,8 @@ export const timing = {
     titleChange: 3 * MINUTE_MS,
     /** An outage stays open this long after its last trigger. A fault that returns within a few scrapes then sends no second page. */
     keepFiringFor: 90 * SECOND_MS,
+    /** Scrapes get an outage for this time after its last trigger. Even at an interval of two minutes, one of them then has its end. */
+    exposeEnded: 135 * SECOND_MS,
     /** A server's outage ends at the latest this long after its return. Ceph, OVN and BGP take it back in this time. */
     serverRecovery: 3 * MINUTE_MS,
     /** An ended outage is remembered for this time. It outlasts the alert, whose id must not become an alias of another outage. */

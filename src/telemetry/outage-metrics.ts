@@ -11,7 +11,7 @@ export const outageMetrics = {
     labels: ['sources'],
   }),
   outage: info('rackwatch_outage_info', {
-    help: 'A confirmed outage with the texts of its message, until 90 s after its end.',
+    help: 'A confirmed outage with the texts of its message, until 135 s after its end.',
     labels: [
       'outage',
       'member',

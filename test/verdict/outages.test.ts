@@ -156,15 +156,17 @@ test('a long title loses its list of names, and is not cut within a phrase', () 
   expect(open[0]?.texts.action).toContain('a'.repeat(60));
 });
 
-test('a scrape every two minutes still gets the end of an outage, once', () => {
+test('a scrape every two minutes still gets the end of an outage, also beside a faster scraper', () => {
   const evaluator = start();
   let nowMs = 0;
   const scrapeAfter = (observed: ObservedCluster, seconds: number) => {
-    for (const endMs = nowMs + 1000 * seconds; nowMs < endMs; nowMs += 15_000)
+    for (const endMs = nowMs + 1000 * seconds; nowMs < endMs; nowMs += 15_000) {
       evaluator.update(viewsOf(structuredClone(observed)), nowMs);
+      evaluator.alerts.report([]);
+    }
     return evaluator.alerts.report([])?.exposedOutages.map(({ ending }) => ending?.reason);
   };
   expect(scrapeAfter(withWeb(crashed), 120)).toEqual([undefined]);
   expect(scrapeAfter(withWeb(), 120)).toEqual(['repaired']);
-  expect(scrapeAfter(withWeb(), 15)).toEqual([]);
+  expect(scrapeAfter(withWeb(), 120)).toEqual([]);
 });

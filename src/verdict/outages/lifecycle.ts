@@ -45,7 +45,6 @@ export class Outages {
   #waits: Map<string, number>;
   #earlierWaits = new Map<string, number>();
   #nowMs = 0;
-  #scrapedAtMs = 0;
 
   constructor({ list, waits }: StoredOutages = { list: [], waits: [] }, findings: readonly DatedFinding[] = []) {
     this.all = list.map((stored) => restoreOutage(stored, findings));
@@ -56,12 +55,10 @@ export class Outages {
     return this.all.filter((outage) => isOpen(outage, this.#nowMs));
   }
 
-  /** The open ones, and those that have ended since the last scrape, which may have been longer ago than they stay open. */
+  /** The open ones, and those that have just ended, so that a slow scraper also gets the reason. */
   listForScrape(): readonly Outage[] {
     if (!this.isComplete) return [];
-    const sinceMs = this.#scrapedAtMs;
-    this.#scrapedAtMs = this.#nowMs;
-    const due = this.all.filter((outage) => isOpen(outage, this.#nowMs) || (outage.endedAtMs ?? 0) > sinceMs);
+    const due = this.all.filter(({ endedAtMs = this.#nowMs }) => this.#nowMs - endedAtMs < timing.outage.exposeEnded);
     return [...new Map(due.map((outage) => [outage.id, outage])).values()];
   }
 
@@ -240,7 +237,6 @@ export class Outages {
   }
 
   followClock(stepMs: number): void {
-    this.#scrapedAtMs += stepMs;
     for (const [key, sinceMs] of this.#waits) this.#waits.set(key, sinceMs + stepMs);
     for (const outage of this.all) shiftOutage(outage, stepMs);
   }

@@ -63,7 +63,7 @@ const stories: readonly Story[] = [
   {
     name: 'an accepted outage and an accepted warning close as accepted, and their repair sends nothing', setup: { ...lxd, ...ceph },
     events: [[0, crash('ci/registry')], [0, cause('osd-fails')], [400, accept], [1000, start('ci/registry')], [1000, repair('osd-fails')]],
-    mails: [[0, `warning ${REGISTRY}`], [300, 'warning CephOsdDown'], [400, `accepted ${REGISTRY}`], [640, 'accepted CephOsdDown']],
+    mails: [[0, `warning ${REGISTRY}`], [300, 'warning CephOsdDown'], [640, 'accepted CephOsdDown'], [400, `accepted ${REGISTRY}`]],
   },
   {
     name: 'a short crash is no outage', setup: lxd,
@@ -93,7 +93,7 @@ const stories: readonly Story[] = [
   {
     name: 'an outage goes on while rackwatch is absent, and its alerts stay explained', setup: ceph,
     events: [...during(0, 1000, 'quorum-lost'), ...absent(120, 840)],
-    mails: [[0, `critical ${QUORUM}`], [300, 'critical RackwatchDown'], [1000, `resolved ${QUORUM}`], [1140, 'ended RackwatchDown']],
+    mails: [[0, `critical ${QUORUM}`], [300, 'critical RackwatchDown'], [1140, 'ended RackwatchDown'], [1000, `resolved ${QUORUM}`]],
   },
   {
     name: 'a repair while rackwatch is absent is resolved after its start', setup: ceph,

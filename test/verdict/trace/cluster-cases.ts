@@ -143,7 +143,10 @@ export const clusterCases = {
     120,
   ]),
   'outage.titleChange': lateEffect,
-  'outage.keepFiringFor': crashAndRepair,
+  'outage.keepFiringFor': (cluster) => {
+    history(healthy, [webDown, 60], [healthy, 100], [webDown, 60])(cluster);
+  },
+  'outage.exposeEnded': crashAndRepair,
   'outage.keepResolved': (cluster) => {
     history(healthy, [webDown, 60], [healthy, 400])(cluster);
     cluster.note(`${cluster.evaluator.alerts.report([])?.outages.all.length} outages are remembered`);
