@@ -217,7 +217,7 @@ export class App {
   /** What the pages show: the last result, and the past. */
   get evaluator(): Pick<
     Evaluator,
-    'alerts' | 'records' | 'weeklyReport' | 'rebootAnswers' | 'failureImpact' | 'serverMembers' | 'nameOfFault'
+    'openOutages' | 'records' | 'weeklyReport' | 'rebootAnswers' | 'failureImpact' | 'serverMembers' | 'nameOfFault'
   > {
     return this.#evaluator;
   }

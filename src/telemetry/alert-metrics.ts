@@ -1,7 +1,7 @@
 import { alertLabelNames, thingLabelNames } from '../checks/alert-series.ts';
 import { type Emit, gauge, info, type Metric } from '../engine/metric.ts';
-import type { AlertReport } from '../verdict/alerts/alerts.ts';
-import type { FindingAlert } from '../verdict/alerts/finding-alerts.ts';
+import type { ActiveAlert } from '../verdict/alerts/lifecycle.ts';
+import type { AlertReport } from '../verdict/alerts/report.ts';
 import { formatEndReason } from './end-reason.ts';
 import { formatLocalTime } from './local-time.ts';
 import { emitOutages } from './outage-metrics.ts';
@@ -38,13 +38,13 @@ export function emitAlerts(emit: Emit, report: AlertReport): void {
   const emitSome = (metric: Metric<string>, labels: Readonly<Record<string, string>>, value = 1) =>
     emit({ ...metric, labels: Object.keys(labels) }, labels, value);
   for (const alert of report.alerts) emitSome(alertMetrics.alert, labelsOf(alert, report), alert.value);
-  for (const { ending, fault, labels } of report.ended) {
-    const own = { alert: fault.name, rule_file: fault.alert.file, end_reason: formatEndReason(ending) };
+  for (const { endReason, fault, labels } of report.resolved) {
+    const own = { alert: fault.name, rule_file: fault.alert.file, end_reason: formatEndReason(endReason) };
     emitSome(alertMetrics.ended, { ...own, ...labels });
   }
-  for (const { alert, file, labels } of report.explained)
+  for (const { alert, file, labels } of report.inhibited)
     emitSome(alertMetrics.explained, { alert, rule_file: file, explained: 'true', ...labels });
-  for (const { alert, labels } of report.accepted) emitSome(alertMetrics.accepted, { alert, ...labels });
+  for (const { alert, labels } of report.silenced) emitSome(alertMetrics.accepted, { alert, ...labels });
   for (const { labels, ...diagnosis } of report.diagnoses)
     emitSome(alertMetrics.diagnosis, { ...diagnosis, ...labels });
   for (const { alert, file, fromMs, hasEnded, labels, toMs } of report.periods) {
@@ -55,13 +55,13 @@ export function emitAlerts(emit: Emit, report: AlertReport): void {
   emitOutages(emit, report);
 }
 
-function labelsOf(alert: FindingAlert, { knowsMembers, sources }: AlertReport): Readonly<Record<string, string>> {
-  const { explanation = '', fault, labels } = alert;
+function labelsOf(alert: ActiveAlert, { knowsMembers, sources }: AlertReport): Readonly<Record<string, string>> {
+  const { fault, inhibitedBy = '', labels } = alert;
   const all = {
     alert: fault.name,
     rule_file: fault.alert.file,
     sources,
-    explained_by: explanation === 'expected' ? 'outage' : explanation,
+    explained_by: inhibitedBy === 'pendingOutage' ? 'outage' : inhibitedBy,
     away: knowsMembers ? '' : findExplainingMember(alert),
     ...labels,
   };
@@ -69,7 +69,7 @@ function labelsOf(alert: FindingAlert, { knowsMembers, sources }: AlertReport): 
 }
 
 /** The member whose absence would explain the alert, or `*` for any. Only another process can know of one. */
-function findExplainingMember({ fault: { alert }, labels }: FindingAlert): string {
+function findExplainingMember({ fault: { alert }, labels }: ActiveAlert): string {
   if (alert.severity === 'critical') return '';
   if (labels['absent']) return labels['absent'];
   if (alert.labels?.maintenance || labels['maintenance']) return '*';

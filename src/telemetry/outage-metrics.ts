@@ -1,6 +1,5 @@
 import { type Emit, gauge, info } from '../engine/metric.ts';
-import type { AlertReport } from '../verdict/alerts/alerts.ts';
-import type { Outages } from '../verdict/outages/lifecycle.ts';
+import type { AlertReport } from '../verdict/alerts/report.ts';
 import type { Outage } from '../verdict/outages/outage.ts';
 import { formatEndReason } from './end-reason.ts';
 import { formatLocalTime } from './local-time.ts';
@@ -32,22 +31,23 @@ export const outageMetrics = {
   }),
 };
 
-export function emitOutages(emit: Emit, { exposedOutages, outages, sources, targets }: AlertReport): void {
+export function emitOutages(emit: Emit, report: AlertReport): void {
+  const { exposedOutages, isStarting, openOutages, outages, sources, targets } = report;
   // Of two that reach as many targets, one may have missed a crash.
-  const knowledge = 1 - 0.5 ** outages.open.length;
-  const rank = outages.isComplete ? 1 + targets.filter(({ up }) => up).length + knowledge : 0;
+  const knowledge = 1 - 0.5 ** openOutages.length;
+  const rank = isStarting ? 0 : 1 + targets.filter(({ up }) => up).length + knowledge;
   emit(outageMetrics.rank, { sources }, rank);
-  for (const { absence, endedAtMs, ending, id, isCritical, member, sinceMs, texts } of exposedOutages) {
+  for (const { absence, endedAtMs, endReason, id, isCritical, member, sinceMs, texts } of exposedOutages) {
     const title = (endedAtMs !== undefined && absence?.closingTitle) || texts.title;
     const times = { since: formatLocalTime(sinceMs), until: endedAtMs === undefined ? '' : formatLocalTime(endedAtMs) };
     const labels = { outage: id, member, urgency: isCritical ? 'critical' : 'warning', ...texts, title, ...times };
-    emit(outageMetrics.outage, { ...labels, end_reason: formatEndReason(ending) }, 1);
+    emit(outageMetrics.outage, { ...labels, end_reason: formatEndReason(endReason) }, 1);
   }
   emitAliases(emit, outages, exposedOutages);
 }
 
 /** An alias belongs to the oldest outage that has it, or a new one could pass for one that has been reported. */
-function emitAliases(emit: Emit, { all }: Outages, exposed: readonly Outage[]): void {
+function emitAliases(emit: Emit, all: readonly Outage[], exposed: readonly Outage[]): void {
   const taken = new Set(all.map(({ id }) => id));
   for (const outage of all) {
     const free = outage.aliases.filter((alias) => !taken.has(alias));

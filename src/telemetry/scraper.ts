@@ -75,7 +75,7 @@ export class Scraper {
     updates.soon();
     const nowMs = now();
     const scraped = [...new Set([...filter.sources, ...views.map(({ source }) => source)])];
-    const alerts = evaluator.alerts.report(pool().sources, scraped);
+    const alerts = evaluator.reportAlerts(pool().sources, scraped);
     return this.#render({ ...describeProcess(), views, alerts, nowMs });
   }
 
@@ -84,7 +84,7 @@ export class Scraper {
     const allViews = pool().views();
     const nowMs = now();
     const evaluation = updates.run(() => evaluator.update(allViews, nowMs));
-    const alerts = evaluator.alerts.report(pool().sources, undefined);
+    const alerts = evaluator.reportAlerts(pool().sources, undefined);
     const chunks = await this.#render({ ...describeProcess(), views, alerts, nowMs }, evaluation);
     return [...chunks, Buffer.from(await this.#renderProcess())];
   }

@@ -8,7 +8,7 @@ import type { Families } from '../engine/text/family-text.ts';
 import { SampleBuffer } from '../engine/text/sample-buffer.ts';
 import type { InsightResult } from '../insights/run-insight.ts';
 import type { Preflight } from '../preflight/preflight.ts';
-import type { AlertReport } from '../verdict/alerts/alerts.ts';
+import type { AlertReport } from '../verdict/alerts/report.ts';
 import { countLostInstances, type Verdict } from '../verdict/incidents/verdict.ts';
 import { revision, version } from '../version.ts';
 import { alertMetrics, emitAlerts } from './alert-metrics.ts';

@@ -1,5 +1,6 @@
+import type { Logger } from 'pino';
 import type { CheckInput } from '../checks/check.ts';
-import type { FindingId } from '../checks/finding.ts';
+import type { DatedFinding, FindingId } from '../checks/finding.ts';
 import { listSplitThings } from '../checks/hardware/servers.ts';
 import { findFaults } from '../checks/index.ts';
 import { type FactsView, factsView } from '../engine/insight.ts';
@@ -14,7 +15,7 @@ import { withoutRequests } from '../model/routes.ts';
 import type { ServerMembers } from '../model/survival/server-members.ts';
 import type { Preflight } from '../preflight/preflight.ts';
 import { samplesOf } from '../usage/samples.ts';
-import { Alerts } from './alerts/alerts.ts';
+import { type AlertReport, listOpenOutages, reportAlerts } from './alerts/report.ts';
 import { learnEstablished, withEstablished } from './expectations/established-store.ts';
 import type { KnownThings } from './expectations/expectations.ts';
 import type { Observation } from './expectations/learner.ts';
@@ -26,17 +27,21 @@ import { EvidenceOfReads } from './findings/evidence/evidence.ts';
 import { withReachabilityOf } from './findings/evidence/gaps.ts';
 import { allFindingsOf, computeVerdict, findingsOf, type Verdict } from './incidents/verdict.ts';
 import { migrateThings, migrationTo } from './migration.ts';
+import { nextState } from './next-state.ts';
+import type { Outage } from './outages/outage.ts';
 import { askPreflight, deriveFailureImpact, type InsightFacts, runInsights } from './queries.ts';
 import { RebootAnswers } from './reboot-answers.ts';
 import { listRebootFindings } from './reboots.ts';
-import { type Evaluation, Records } from './records.ts';
+import { type Evaluation, Records, type Result } from './records.ts';
 import type { EvaluatorSettings } from './settings.ts';
 import type { AcceptanceLines } from './silences/acceptances/files.ts';
 import { reconcileAcceptances } from './silences/acceptances/reconcile.ts';
+import { listRecovered } from './silences/acceptances/recoveries.ts';
 import { unplanned } from './silences/planned-work/apply.ts';
 import { listScopes } from './silences/planned-work/work.ts';
-import { EvaluatorState } from './state.ts';
+import { type EvaluatorState, interruptState, previousFindingsOf, shiftState } from './state.ts';
 import { StateFolder, type StateFolderOptions, type Stores } from './store/state-folder.ts';
+import { restoreState, storeState } from './store/stored-state.ts';
 
 /**
  * Combines the facts of all targets. It runs the insights, tracks which expected things are missing, and computes the
@@ -46,7 +51,6 @@ export class Evaluator {
   readonly weeklyReport: StateFolder['weeklyReport'];
   readonly records: Records;
   readonly rebootAnswers: RebootAnswers;
-  readonly alerts = new Alerts();
   readonly remembered = (kind: string) => this.#stores.expectations.remembered(kind);
   readonly nameOfFault = (fault: FindingId) => this.#stores.seenFaults.nameOf(fault);
   readonly memoryOf = (source: string, target: string) =>
@@ -55,15 +59,18 @@ export class Evaluator {
   readonly #completed = new WeakMap<FactsView, FactsView>();
   readonly #folder: StateFolder;
   readonly #writesStateFile: boolean;
+  readonly #log: Logger;
   #settings: EvaluatorSettings;
   #settingMemory: SettingMemory;
-  /** Undefined before the first update. */
+  /** Both are undefined before the first update. */
   #state: EvaluatorState | undefined;
+  #latest: Evaluation | undefined;
 
   constructor(settings: EvaluatorSettings, options: StateFolderOptions) {
     this.#settings = settings;
     this.#settingMemory = new SettingMemory(this.memoryOf, settings.clusterValues);
     this.#writesStateFile = options.writesStateFile;
+    this.#log = options.log;
     this.records = new Records(options.log);
     this.#folder = new StateFolder(settings.expectations, this.records, options);
     this.weeklyReport = this.#folder.weeklyReport;
@@ -79,7 +86,7 @@ export class Evaluator {
     this.#settings = settings;
     this.#settingMemory = new SettingMemory(this.memoryOf, settings.clusterValues);
     this.#folder.configure(settings.expectations);
-    this.#state?.interrupt();
+    this.#state &&= interruptState(this.#state);
     this.#migrate();
   }
 
@@ -90,8 +97,7 @@ export class Evaluator {
 
   /** Keeps all ages as they are after a step of the wall clock. The start times are shown and stored, so they are wall times. */
   followClock(stepMs: number): void {
-    this.#state?.followClock(stepMs);
-    this.alerts.followClock(stepMs);
+    this.#state &&= shiftState(this.#state, stepMs);
     this.records.followClock(stepMs);
   }
 
@@ -116,50 +122,63 @@ export class Evaluator {
   }
 
   preview(views: readonly TargetView[], nowMs: number): Evaluation {
-    const past = this.#pastAt(nowMs);
+    const state = this.#stateAt(nowMs);
     const known = this.#stores.expectations.preview(this.#observation(views, nowMs));
-    const input = this.#createInput(views, nowMs, { ...known, past });
-    return { input, verdict: this.#judge(input, views, past).verdict };
+    const input = this.#createInput(views, nowMs, { ...known, state });
+    return { input, verdict: this.#judge(input, views, state).verdict };
   }
 
-  #pastAt(nowMs: number): EvaluatorState {
+  #stateAt(nowMs: number): EvaluatorState {
     const { state_file } = this.#settings.expectations;
-    return this.#state ?? new EvaluatorState(this.#stores.verdictFile.read(state_file, nowMs), nowMs);
+    return this.#state ?? restoreState(this.#stores.verdictFile.read(state_file, nowMs), nowMs);
   }
 
-  /** Runs the checks after a read. Updates the expectations, the history, the previous verdict and their files. */
+  /** Runs all stages after a read, and stores the results. README.md lists the stages. */
   update(views: readonly TargetView[], nowMs: number): Evaluation {
     const errors = this.#folder.refresh();
-    const past = this.#pastAt(nowMs);
+    const before = this.#stateAt(nowMs);
     const known = this.#stores.expectations.observe(this.#observation(views, nowMs));
-    const input = this.#createInput(views, nowMs, { ...known, past }, errors);
-    const { state_file } = this.#settings.expectations;
-    const { added, lastSeenIn, verdict } = this.#judge(input, views, past);
+    const input = this.#createInput(views, nowMs, { ...known, state: before }, errors);
+    const { added, lastSeenIn, verdict } = this.#judge(input, views, before);
+    const evaluation = { input, verdict };
     learnEstablished(this.#established, input, verdict.plannedWork);
     this.#settingMemory.learn(input.facts);
-    past.recoveries.update(input, verdict);
-    this.#stores.acceptances.add(state_file, added, nowMs);
-    const previousFindings = past.findings;
-    past.advance(
-      { verdict, lastSeenIn, counts: input.counts, unread: listUnread(views, this.#settings.profiles) },
+    this.#stores.acceptances.add(this.#settings.expectations.state_file, added, nowMs);
+    const unread = listUnread(views, this.#settings.profiles);
+    const { outageChanges, state } = nextState(before, {
+      ...evaluation,
       views,
-      nowMs,
-    );
-    this.#state = past;
-    this.alerts.update({ input, verdict }, past, previousFindings);
+      lastSeenIn,
+      unread,
+      previous: this.#latest,
+    });
+    this.#state = state;
+    this.#latest = evaluation;
+    for (const change of outageChanges) this.#log.debug(change, 'outage changed');
+    this.#save(state, { ...evaluation, views }, previousFindingsOf(before));
+    return evaluation;
+  }
+
+  #save(state: EvaluatorState, result: Result, previousFindings: readonly DatedFinding[]): void {
+    const { input, verdict, views } = result;
+    const { state_file } = this.#settings.expectations;
     if (this.#stores.isWriter) {
-      this.#stores.plannedWork.compact(state_file, nowMs);
-      const stored = past.toStored();
+      this.#stores.plannedWork.compact(state_file, input.nowMs);
+      const stored = storeState(state);
       if (stored) this.#stores.verdictFile.update(state_file, stored);
     }
-    const events = this.#stores.events.update(factsView(views), findingsOf(verdict), nowMs);
-    this.records.add(
-      { input, verdict, views, events },
-      this.#writesStateFile ? state_file : undefined,
-      previousFindings,
-    );
-    if (this.#stores.isWriter) this.#listForCommands({ input, verdict });
-    return { input, verdict };
+    const events = this.#stores.events.update(factsView(views), findingsOf(verdict), input.nowMs);
+    this.records.add({ ...result, events }, this.#writesStateFile ? state_file : undefined, previousFindings);
+    if (this.#stores.isWriter) this.#listForCommands(result);
+  }
+
+  /** Undefined before the first update. @param scraped the sources of a scrape that selects some */
+  reportAlerts(configured: readonly string[], scraped?: readonly string[]): AlertReport | undefined {
+    return this.#state && this.#latest && reportAlerts(this.#state, this.#latest, configured, scraped);
+  }
+
+  get openOutages(): readonly Outage[] {
+    return this.#state ? listOpenOutages(this.#state) : [];
   }
 
   #listForCommands({ input, verdict }: Evaluation): void {
@@ -170,12 +189,13 @@ export class Evaluator {
   }
 
   /** Computes the verdict, and the lines that it adds to the acceptances. */
-  #judge(stored: CheckInput, views: readonly TargetView[], past: EvaluatorState) {
+  #judge(stored: CheckInput, views: readonly TargetView[], state: EvaluatorState) {
     // The input of the last result stays in memory, and must not hold the samples.
     const input = { ...stored, samples: samplesOf(views, exposedTexts) };
     const { nowMs, targets, undiscovered = [] } = input;
     const { state_file } = this.#settings.expectations;
-    const { findings: previousFindings, lastSeenIn, unread, verdict: previous } = past;
+    const { lastSeenIn, unread, verdict: previous } = state;
+    const previousFindings = previousFindingsOf(state);
     const readAcceptances = (added?: AcceptanceLines) =>
       this.#stores.acceptances.read(state_file, added, migrationTo(this.#settings.digests));
     const acceptances = readAcceptances();
@@ -193,7 +213,7 @@ export class Evaluator {
     const draft = computeVerdict(input, previous, acceptances, evidence, work);
     const findings = allFindingsOf(draft);
     const isRebooting = listRebootFindings(findings, input).length > 0;
-    const recovered = past.recoveries.complete;
+    const recovered = listRecovered(state.recoveries);
     const splitThings = acceptances.size === 0 ? [] : listSplitThings(input.facts);
     const situation = { findings, previousFindings, targets, nowMs, isRebooting, recovered, splitThings };
     const added = reconcileAcceptances(acceptances, situation);
@@ -225,13 +245,13 @@ export class Evaluator {
   #createInput(
     views: readonly TargetView[],
     nowMs: number,
-    { past, ...known }: KnownThings & { readonly past: EvaluatorState },
+    { state, ...known }: KnownThings & { readonly state: EvaluatorState },
     stateErrors = this.#folder.errors,
   ): CheckInput {
     const facts = this.factsOf(views, nowMs);
     const stored = { ...known, remembered: this.remembered, reportError: this.weeklyReport.error, stateErrors };
     const outdated = this.#settingMemory.findOutdated(facts, views);
-    return createCheckInput(this.#settings, views, { facts, nowMs, outdated, ...stored }, past);
+    return createCheckInput(this.#settings, views, { facts, nowMs, outdated, ...stored }, state);
   }
 
   /** Whether a member can be rebooted now. */
@@ -262,6 +282,6 @@ export class Evaluator {
   }
 
   async close(): Promise<void> {
-    this.#folder.close(this.#state?.toStored());
+    this.#folder.close(this.#state && storeState(this.#state));
   }
 }

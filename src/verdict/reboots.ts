@@ -1,5 +1,6 @@
 import type { CheckInput } from '../checks/check.ts';
 import { type DatedFinding, isAbsence } from '../checks/finding.ts';
+import { faultsByName } from '../checks/index.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { viewCluster } from '../model/cluster-view.ts';
 import { isAway } from '../model/established/stopped-instances.ts';
@@ -7,6 +8,7 @@ import { instancesByName } from '../model/index-of-instances.ts';
 import { isLeftByServer } from '../model/instances.ts';
 import { thingId } from '../model/things.ts';
 import { timing } from '../model/timing.ts';
+import type { Outage } from './outages/outage.ts';
 
 /* A reboot hides older faults without repairing them. If their alerts and acceptances ended, they would notify again. */
 
@@ -27,8 +29,8 @@ export const listRebootFindings = (
       nowMs - finding.sinceMs < timing.reboot.max,
   );
 
-/** Returns a test of whether a reboot keeps rackwatch from seeing an older fault. */
-export function prepareRebootTest(
+/** Returns a test of whether a reboot keeps rackwatch from seeing the older fault of an alert. */
+export function prepareAlertRebootTest(
   findings: readonly DatedFinding[],
   input: CheckInput,
 ): (old: DatedFinding) => boolean {
@@ -45,3 +47,15 @@ export function prepareRebootTest(
     return (kind === 'instance' || kind === 'nic') && (isSilent || hosts.some((id) => absent.has(id)));
   };
 }
+
+/** Returns a test of whether a later reboot hides the triggers of an outage of instances, which is then not repaired. */
+export const prepareOutageRebootTest =
+  (rebootFindings: readonly DatedFinding[], { facts }: CheckInput) =>
+  ({ absence, lost, sinceMs, texts }: Outage): boolean => {
+    const part = faultsByName.get(texts.check)?.check?.part;
+    if (absence || lost.size === 0 || (part !== 'instances' && part !== 'services')) return false;
+    const later = rebootFindings.filter((finding) => finding.sinceMs > sinceMs);
+    if (later.some(({ silence }) => silence)) return true;
+    const away = new Set(later.map(({ name }) => name));
+    return [...lost].every((name) => away.has(name) || away.has(instancesByName(facts).get(name)?.member ?? ''));
+  };

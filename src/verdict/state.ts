@@ -1,116 +1,107 @@
 import { type Counts, shiftCounts } from '../checks/counts.ts';
-import { needsEvidence } from '../checks/evidence.ts';
 import type { DatedFinding } from '../checks/finding.ts';
-import type { TargetView } from '../engine/target.ts';
-import { HOUR_MS } from '../engine/units.ts';
-import { timing } from '../model/timing.ts';
-import { EndedAlerts } from './alerts/ended-alerts.ts';
+import type { ActiveAlerts } from './alerts/lifecycle.ts';
+import type { ResolvedAlerts } from './alerts/resolved.ts';
+import { noHints, type RuleHints } from './alerts/rule-hints.ts';
 import type { LastSeenIn } from './findings/evidence/evidence.ts';
-import { allFindingsOf, findingsOf, type PreviousVerdict, shiftVerdict, type Verdict } from './incidents/verdict.ts';
-import { Outages } from './outages/lifecycle.ts';
-import { Recoveries } from './silences/acceptances/recoveries.ts';
-import { restoreCounts, storeCounts } from './store/stored-counts.ts';
-import type { StoredVerdict } from './store/verdict-format.ts';
+import { allFindingsOf, type PreviousVerdict, shiftVerdict } from './incidents/verdict.ts';
+import { noOutages, type Outage, type OutageState, type Timers } from './outages/outage.ts';
+import { pauseRecoveries, type Recoveries } from './silences/acceptances/recoveries.ts';
+import { justStarted, type Resumption, type Startup } from './startup.ts';
 
-/** What one verdict passes on to the next, also across a restart or a reload. */
-export class EvaluatorState {
-  verdict: PreviousVerdict | undefined;
-  counts: Counts = new Map();
-  lastSeenIn: LastSeenIn = new Map();
-  readonly outages: Outages = new Outages();
-  readonly recoveries: Recoveries = new Recoveries();
-  readonly endedAlerts: EndedAlerts = new EndedAlerts();
-  /** See `listUnread`. */
-  unread: readonly string[] = [];
+/** What one update passes on to the next. It is plain data, and nothing changes it. store/stored-state.ts saves a part of it. */
+export interface EvaluatorState {
+  /** Undefined before the first update of this process. */
+  readonly updatedAtMs?: number | undefined;
+  readonly startup: Startup;
+  readonly resumption?: Resumption | undefined;
+
+  readonly verdict?: PreviousVerdict | undefined;
+  /** The starts of findings that are from the clock of an earlier process. A step of this clock doesn't move them. */
+  readonly storedStarts: ReadonlySet<number>;
+  readonly counts: Counts;
   /** See `CheckInput.countedSinceMs`. */
-  readonly countedSinceMs: number | undefined;
-  /** Set from a restart or a reload until each target has been read. */
-  #resumption: { before: PreviousVerdict; sinceMs?: number } | undefined;
-  /** The starts that are from the clock of an earlier process. */
-  #storedStarts: ReadonlySet<number> = new Set();
+  readonly countedSinceMs?: number | undefined;
+  readonly lastSeenIn: LastSeenIn;
+  /** See `listUnread`. */
+  readonly unread: readonly string[];
 
-  constructor(stored: StoredVerdict | undefined, nowMs: number) {
-    if (!stored) return;
-    const absentMs = nowMs - stored.atMs;
-    // After a long absence, a second sighting is no proof that a fault has lasted.
-    const mayContinue = ({ isUnconfirmed }: DatedFinding) => !isUnconfirmed || absentMs <= timing.startup.maxGap;
-    const parts = stored.verdict.parts.map((part) => ({ ...part, findings: part.findings.filter(mayContinue) }));
-    this.verdict = { ...stored.verdict, parts, switchedOff: stored.switchedOff, atMs: stored.atMs, isStored: true };
-    // A host without a battery boots in the past, until it has set its clock.
-    if (absentMs < -HOUR_MS) this.verdict = shiftVerdict(this.verdict, absentMs);
-    else this.#storedStarts = new Set(this.findings.map(({ sinceMs }) => sinceMs));
-    const { list = [], waits = [] } = stored.outages ?? {};
-    this.outages = new Outages({ list, waits: absentMs <= timing.startup.maxGap ? waits : [] }, this.findings);
-    if (absentMs < HOUR_MS) this.endedAlerts = new EndedAlerts(stored.endedAlerts, nowMs);
-    this.recoveries = new Recoveries(stored.recoveries);
-    if (absentMs < 0) this.outages.followClock(absentMs);
-    this.unread = stored.unread ?? [];
-    this.counts = restoreCounts(stored.counts ?? [], this.findings, absentMs);
-    this.countedSinceMs = stored.counts ? stored.countedSinceMs : nowMs;
-    this.#resumption = { before: this.verdict };
-  }
-
-  get findings(): readonly DatedFinding[] {
-    return this.verdict ? allFindingsOf(this.verdict) : [];
-  }
-
-  /** For a reload. The sources that it opens again have to be read anew, as after a restart. */
-  interrupt(): void {
-    this.#resumption ??= this.verdict && { before: this.verdict };
-  }
-
-  /** Until all targets have been read again, each verdict continues the one from before the interruption. */
-  advance(
-    next: { verdict: Verdict; counts: Counts; lastSeenIn: LastSeenIn; unread: readonly string[] },
-    views: readonly TargetView[],
-    nowMs: number,
-  ): void {
-    this.counts = next.counts;
-    const sinceMs = this.#resumption?.sinceMs ?? nowMs;
-    // A target that nobody scrapes may never be read.
-    const isAwaited = ({ lastCycle, maxAgeMs }: TargetView) => !lastCycle && Math.abs(nowMs - sinceMs) < maxAgeMs;
-    if (this.#resumption && views.some(isAwaited)) {
-      this.#resumption.sinceMs = sinceMs;
-      this.verdict = withNewFindings(this.#resumption.before, next.verdict);
-      return;
-    }
-    this.#resumption = undefined;
-    this.verdict = next.verdict;
-    this.lastSeenIn = next.lastSeenIn;
-    this.unread = next.unread;
-  }
-
-  followClock(stepMs: number): void {
-    this.verdict &&= shiftVerdict(this.verdict, stepMs, this.#storedStarts);
-    if (this.#resumption) this.#resumption.before = shiftVerdict(this.#resumption.before, stepMs, this.#storedStarts);
-    this.counts = shiftCounts(this.counts, stepMs);
-    this.outages.followClock(stepMs);
-    this.endedAlerts.followClock(stepMs);
-    this.recoveries.interrupt();
-  }
-
-  /** Undefined until this process has a verdict of its own. */
-  toStored(): StoredVerdict | undefined {
-    const { countedSinceMs, unread, verdict } = this;
-    if (!verdict || verdict.isStored) return undefined;
-    const { atMs = 0, switchedOff } = verdict;
-    const counts = storeCounts(this.counts, this.findings);
-    const outages = this.outages.toStored();
-    const recoveries = this.recoveries.toStored();
-    const endedAlerts = this.endedAlerts.toStored();
-    return { atMs, verdict, switchedOff, unread, counts, countedSinceMs, outages, recoveries, endedAlerts };
-  }
+  readonly recoveries: Recoveries;
+  readonly outages: OutageState;
+  readonly activeAlerts: ActiveAlerts;
+  readonly resolvedAlerts: ResolvedAlerts;
+  readonly hints: RuleHints;
 }
 
-/** Adds the faults that have begun meanwhile, so that they keep their starts. A renamed one is not new. */
-function withNewFindings(before: PreviousVerdict, next: Verdict): PreviousVerdict {
-  const known = new Set(allFindingsOf(before).map(({ key }) => key));
-  const added = findingsOf(next).filter(
-    (finding) => needsEvidence(finding) && !known.has(finding.key) && !finding.formerId,
-  );
-  const parts = before.parts.map((earlierPart) => ({
-    ...earlierPart,
-    findings: [...earlierPart.findings, ...added.filter(({ part }) => part === earlierPart.part)],
+export const emptyState: EvaluatorState = {
+  startup: justStarted,
+  storedStarts: new Set(),
+  counts: new Map(),
+  lastSeenIn: new Map(),
+  unread: [],
+  recoveries: new Map(),
+  outages: noOutages,
+  activeAlerts: new Map(),
+  resolvedAlerts: new Map(),
+  hints: noHints,
+};
+
+export const previousFindingsOf = ({ verdict }: EvaluatorState): readonly DatedFinding[] =>
+  verdict ? allFindingsOf(verdict) : [];
+
+/** For a reload. The sources that it opens again have to be read anew, as after a restart. */
+export const interruptState = (state: EvaluatorState): EvaluatorState => ({
+  ...state,
+  resumption: state.resumption ?? (state.verdict && { before: state.verdict }),
+});
+
+/**
+ * Moves all times of the state with a step of the wall clock, so that all ages stay as they are. Only values that are
+ * shown or stored are times. The other timers count elapsed time, and need nothing here.
+ */
+export function shiftState(state: EvaluatorState, stepMs: number): EvaluatorState {
+  const { hints, resumption, storedStarts, updatedAtMs, verdict } = state;
+  const periods = mapValues(hints.periods, (period) => ({
+    ...period,
+    fromMs: period.fromMs + stepMs,
+    toMs: period.toMs + stepMs,
   }));
-  return { ...before, parts };
+  return {
+    ...state,
+    updatedAtMs: shiftTime(updatedAtMs, stepMs),
+    resumption: resumption && { ...resumption, before: shiftVerdict(resumption.before, stepMs, storedStarts) },
+    verdict: verdict && shiftVerdict(verdict, stepMs, storedStarts),
+    counts: shiftCounts(state.counts, stepMs),
+    recoveries: pauseRecoveries(state.recoveries),
+    outages: shiftOutages(state.outages, stepMs),
+    hints: { ...hints, periods },
+  };
 }
+
+export function shiftOutages(
+  { all, bootQueues, escalations, pendingTriggers }: OutageState,
+  stepMs: number,
+): OutageState {
+  const shiftTimers = (timers: Timers) => mapValues(timers, (sinceMs) => sinceMs + stepMs);
+  return {
+    all: all.map((outage) => shiftOutage(outage, stepMs)),
+    pendingTriggers: shiftTimers(pendingTriggers),
+    escalations: shiftTimers(escalations),
+    bootQueues: shiftTimers(bootQueues),
+  };
+}
+
+const shiftOutage = ({ absence, ...outage }: Outage, stepMs: number): Outage => ({
+  ...outage,
+  sinceMs: outage.sinceMs + stepMs,
+  growsUntilMs: outage.growsUntilMs + stepMs,
+  describedAtMs: outage.describedAtMs + stepMs,
+  endedAtMs: shiftTime(outage.endedAtMs, stepMs),
+  triggers: mapValues(outage.triggers, (endedAtMs) => shiftTime(endedAtMs, stepMs)),
+  absence: absence && { ...absence, returnedAtMs: shiftTime(absence.returnedAtMs, stepMs) },
+});
+
+const shiftTime = (atMs: number | undefined, stepMs: number) => (atMs === undefined ? undefined : atMs + stepMs);
+
+const mapValues = <Value>(map: ReadonlyMap<string, Value>, change: (value: Value) => Value) =>
+  new Map([...map].map(([key, value]) => [key, change(value)]));

@@ -20,12 +20,12 @@ function serve(stateFile = temporaryFile('state')) {
     const read = () => {
       nowMs += 15_000;
       evaluator.update(viewsOf(structuredClone(observed), awaitsFirstRead), nowMs);
-      return evaluator.alerts.report([]) ?? expect.unreachable();
+      return evaluator.reportAlerts([]) ?? expect.unreachable();
     };
     for (let passed = 15; passed < seconds; passed += 15) read();
-    const { alerts, outages } = read();
-    const explained = alerts.filter(({ explanation }) => explanation).map(({ fault }) => fault.name);
-    return { open: outages.open, isComplete: outages.isComplete, explained };
+    const { alerts, isStarting, openOutages } = read();
+    const explained = alerts.filter(({ inhibitedBy }) => inhibitedBy).map(({ fault }) => fault.name);
+    return { open: openOutages, isComplete: !isStarting, explained };
   };
   const stepClock = (stepMs: number) => {
     nowMs += stepMs;
@@ -162,9 +162,9 @@ test('a scrape every two minutes still gets the end of an outage, also beside a 
   const scrapeAfter = (observed: ObservedCluster, seconds: number) => {
     for (const endMs = nowMs + 1000 * seconds; nowMs < endMs; nowMs += 15_000) {
       evaluator.update(viewsOf(structuredClone(observed)), nowMs);
-      evaluator.alerts.report([]);
+      evaluator.reportAlerts([]);
     }
-    return evaluator.alerts.report([])?.exposedOutages.map(({ ending }) => ending?.reason);
+    return evaluator.reportAlerts([])?.exposedOutages.map(({ endReason }) => endReason?.reason);
   };
   expect(scrapeAfter(withWeb(crashed), 120)).toEqual([undefined]);
   expect(scrapeAfter(withWeb(), 120)).toEqual(['repaired']);

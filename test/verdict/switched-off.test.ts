@@ -77,9 +77,9 @@ test('the fault is no finding, is listed as not monitored, and stops a rule that
   expect(textOf(renderRecords('/monitoring', evaluator.records))).toContain(
     'InstanceDown Reason: the configuration switches it off',
   );
-  expect(evaluator.alerts.report([])).toMatchObject({
+  expect(evaluator.reportAlerts([])).toMatchObject({
     alerts: [],
-    accepted: [{ alert: 'InstanceDown', labels: { name: 'web' } }],
+    silenced: [{ alert: 'InstanceDown', labels: { name: 'web' } }],
   });
 });
 

@@ -13,9 +13,9 @@ import { urlOf } from '../urls.ts';
 /** An outage keeps its id when its cause changes, and another process may have chosen that id. */
 function findingsOfOutage({ app, findings, query }: Page): readonly DatedFinding[] {
   const id = query.get('outage') ?? '';
-  const open = app.evaluator.alerts.openOutages;
+  const open = app.evaluator.openOutages;
   const outage = open.find((one) => one.id === id) ?? open.find(({ aliases }) => aliases.includes(id));
-  return findings.filter(({ thing }) => thing === id || outage?.signs.has(thing));
+  return findings.filter(({ thing }) => thing === id || outage?.triggers.has(thing));
 }
 
 function findingsOfAlert({ findings, query, result }: Page, name: string): readonly DatedFinding[] {

@@ -3,11 +3,11 @@ import type { FaultDefinition } from '../../checks/definition.ts';
 import { affectsState, type DatedFinding, findingKey } from '../../checks/finding.ts';
 import { absenceAlerts } from '../../checks/members/absence.ts';
 import { timing } from '../../model/timing.ts';
-import type { Cover } from '../outages/outage.ts';
+import type { OutageSeverity } from '../outages/outage.ts';
 import type { FindingSeries } from './series.ts';
 
-/** Why an alert needs no message of its own, the least certain first. `expected`: an outage is about to report it. */
-const inhibitionReasons = ['expected', 'outage', 'cause', 'maintenance'] as const;
+/** Why an alert needs no notification of its own, the least certain first. `pendingOutage`: an outage is about to report it. */
+const inhibitionReasons = ['pendingOutage', 'outage', 'cause', 'maintenance'] as const;
 
 export type InhibitionReason = (typeof inhibitionReasons)[number];
 
@@ -16,11 +16,11 @@ export type FindInhibition = (series: Omit<FindingSeries, 'value'>) => Inhibitio
 const urgencyOf = ({ alert }: FaultDefinition): number =>
   ['none', 'info', 'warning', 'critical'].indexOf(alert.severity);
 
-/** Of the alerts that fire for one finding, the most urgent tells of it; then one that sums several up; then its own. */
+/** Of the alerts that fire for one finding, the most urgent is primary; then an alert that sums findings up; then the alert of its check. */
 const rankFor = (finding: DatedFinding, fault: FaultDefinition): number =>
   4 * urgencyOf(fault) + 2 * Number(fault.judgedAs !== undefined) + Number(fault.name === finding.check);
 
-/** By the key of the finding. Planned work is no newTriggers, so its alerts stand for no others. */
+/** The alert that notifies for each finding, by the key of the finding. The alerts of planned work notify for no others. */
 function findPrimaryAlerts(all: readonly FindingSeries[]) {
   const primaryAlerts = new Map<string, { fault: FaultDefinition; finding: DatedFinding }>();
   for (const { fault, findings } of all)
@@ -49,35 +49,42 @@ function mayFollowAbsence(
 
 /**
  * Decides which alerts notify. See "What is sent" in alerts/README.md.
- * @param covers how the outages report each finding, by its key
+ * @param outageSeverityByFinding by the key of the finding
  */
-export function prepareInhibition(all: readonly FindingSeries[], covers: ReadonlyMap<string, Cover>): FindInhibition {
+export function prepareInhibition(
+  all: readonly FindingSeries[],
+  outageSeverityByFinding: ReadonlyMap<string, OutageSeverity>,
+): FindInhibition {
   const primaryAlerts = findPrimaryAlerts(all);
   const absences = all.filter(({ fault }) => absenceAlerts.includes(fault.name)).flatMap(({ findings }) => findings);
   const hasPrimaryAlert = (fault: FaultDefinition, finding: DatedFinding): boolean => {
-    const own = primaryAlerts.get(finding.key)?.fault ?? fault;
-    if (own !== fault && urgencyOf(own) >= urgencyOf(fault)) return true;
+    const primary = primaryAlerts.get(finding.key)?.fault ?? fault;
+    if (primary !== fault && urgencyOf(primary) >= urgencyOf(fault)) return true;
     const cause = finding.cause && primaryAlerts.get(findingKey(finding.cause));
     if (!cause || (cause.finding.isEarlyWarning && finding.isOutOfService)) return false;
     return urgencyOf(cause.fault) >= urgencyOf(fault);
   };
-  const explain = (fault: FaultDefinition, finding: DatedFinding): InhibitionReason | undefined => {
+  const findReason = (fault: FaultDefinition, finding: DatedFinding): InhibitionReason | undefined => {
     const isCritical = fault.alert.severity === 'critical';
     if (finding.isMaintenance && hasFindings(fault) && !isCritical) return 'maintenance';
     if (hasPrimaryAlert(fault, finding)) return 'cause';
-    const cover = covers.get(finding.key);
-    if (cover === 'expected') return cover;
-    return cover === 'critical' || (cover && !isCritical) ? 'outage' : undefined;
+    const severity = outageSeverityByFinding.get(finding.key);
+    if (severity === 'pending') return 'pendingOutage';
+    return severity === 'critical' || (severity && !isCritical) ? 'outage' : undefined;
   };
   return (series) => {
     const { fault, findings } = series;
     if (fault.alert.severity === 'none' || findings.length === 0) return undefined;
     if (mayFollowAbsence(series, absences)) return 'maintenance';
     const deciding = findings.some(affectsState) ? findings.filter(affectsState) : findings;
-    const found = new Set(deciding.map((finding) => explain(fault, finding)));
-    // An alert that sums findings up needs them all, so it is a part of the outage of each.
-    if (fault.judgedAs && deciding.some(({ key }) => covers.get(key) === 'critical') && found.has(undefined))
+    const found = new Set(deciding.map((finding) => findReason(fault, finding)));
+    // An alert that sums findings up needs them all, so it is a part of the outage of each finding.
+    if (
+      fault.judgedAs &&
+      deciding.some(({ key }) => outageSeverityByFinding.get(key) === 'critical') &&
+      found.has(undefined)
+    )
       return 'outage';
-    return found.has(undefined) ? undefined : inhibitionReasons.find((one) => found.has(one));
+    return found.has(undefined) ? undefined : inhibitionReasons.find((reason) => found.has(reason));
   };
 }

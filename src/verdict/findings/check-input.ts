@@ -18,7 +18,7 @@ import { routeFaults } from '../../model/routes.ts';
 import type { ServerMembers } from '../../model/survival/server-members.ts';
 import { samplesOf } from '../../usage/samples.ts';
 import type { KnownThings } from '../expectations/expectations.ts';
-import type { EvaluatorState } from '../state.ts';
+import { type EvaluatorState, previousFindingsOf } from '../state.ts';
 
 type Insights = readonly ConfiguredInsight[];
 
@@ -46,11 +46,12 @@ export function createCheckInput(
   settings: InputSettings,
   views: readonly TargetView[],
   known: Known,
-  past: EvaluatorState,
+  state: EvaluatorState,
 ): CheckInput {
   const { clusterValues, delivery, insights, limits, notMonitored, ownCertificates = [], profiles, setup } = settings;
   const { facts, nowMs } = known;
-  const { countedSinceMs, findings } = past;
+  const { countedSinceMs } = state;
+  const findings = previousFindingsOf(state);
   return {
     limits,
     setup,
@@ -63,7 +64,7 @@ export function createCheckInput(
     targets: views.map(toWatchedTarget(profiles)),
     layers: listLayers(facts, { sources: views.map(({ source }) => source), notMonitored }),
     countedSinceMs,
-    counts: advanceCounts(past.counts, counters, { facts, findings, nowMs, samples: samplesOf(views) }),
+    counts: advanceCounts(state.counts, counters, { facts, findings, nowMs, samples: samplesOf(views) }),
     ...deriveServices(insights, known),
     servers: serverMembersOf(insights),
     ...deriveRouteFaults(insights, facts),

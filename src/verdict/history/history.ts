@@ -4,6 +4,7 @@ import { listAt } from '../../engine/list-at.ts';
 import { isLostInstance } from '../incidents/states/availability.ts';
 import { lookOf } from '../incidents/states/looks.ts';
 import { findingsOf, type Verdict } from '../incidents/verdict.ts';
+import { hasUnreadTargets } from '../startup.ts';
 import { IncidentLog } from './incident-log.ts';
 import type { Interval } from './intervals.ts';
 import type { LogEntry } from './log-entry.ts';
@@ -67,7 +68,7 @@ export class VerdictHistory {
     if (this.#gapFromMs !== undefined && nowMs - this.#gapFromMs > MIN_GAP_MS)
       for (const scope of this.#spans.keys()) this.#addState(scope, { state: 'unknown' }, this.#gapFromMs);
     this.#gapFromMs = undefined;
-    const isReading = findingsOf(verdict).some(({ awaitsFirstRead }) => awaitsFirstRead);
+    const isReading = hasUnreadTargets(findingsOf(verdict));
     const confirmed = verdict.allIncidents.filter(({ cause, state }) => !cause.isUnconfirmed || state === 'broken');
     // An incident that is gone after a restart was last seen before it.
     this.#log.update(confirmed, interval, isReading ? undefined : (this.#restoredAtMs ?? nowMs));

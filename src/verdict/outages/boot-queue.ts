@@ -5,6 +5,7 @@ import { isRunning } from '../../model/cluster-view.ts';
 import { knownInstances } from '../../model/index-of-instances.ts';
 import { timing } from '../../model/timing.ts';
 import { awaitsAutostart } from '../reboots.ts';
+import type { Timers } from './outage.ts';
 
 /** The findings of the instances that a server has yet to start after its boot. */
 export type BootQueue = ReadonlyMap<DatedFinding, 'waiting' | 'overdue'>;
@@ -12,24 +13,22 @@ export type BootQueue = ReadonlyMap<DatedFinding, 'waiting' | 'overdue'>;
 /**
  * A server starts its instances one after the other. They count as waiting while the length of its queue keeps
  * changing. Other starts don't count, because CI jobs or a restart loop would extend the wait for ever.
- * @param ageOf for how long each update has asked for this key
+ * @returns the queue, and the timers for the next update
  */
-export function readBootQueue(
-  findings: readonly DatedFinding[],
-  input: CheckInput,
-  ageOf: (key: string) => number,
-): BootQueue {
+export function readBootQueue(findings: readonly DatedFinding[], input: CheckInput, earlierTimers: Timers) {
   const { facts, nowMs } = input;
   const queued = findings.filter((finding) => awaitsAutostart(finding, facts));
   const queue = new Map<DatedFinding, 'waiting' | 'overdue'>();
-  for (const [member, own] of groupBy(queued, (finding) => finding.member)) {
+  const timers = new Map<string, number>();
+  for (const [member, ofMember] of groupBy(queued, (finding) => finding.member)) {
     // The wait starts again once a missing server, pool or network is back.
-    const ready = own.filter(({ cause }) => !cause);
-    const stalledMs = ageOf(`boot ${member} ${ready.length}`);
-    const isWaiting = stalledMs < timing.instance.shortStop + delayAt(nowMs - stalledMs, member, input);
-    for (const finding of own) queue.set(finding, isWaiting ? 'waiting' : 'overdue');
+    const key = `${member} ${ofMember.filter(({ cause }) => !cause).length}`;
+    const movedAtMs = earlierTimers.get(key) ?? nowMs;
+    timers.set(key, movedAtMs);
+    const isWaiting = nowMs - movedAtMs < timing.instance.shortStop + delayAt(movedAtMs, member, input);
+    for (const finding of ofMember) queue.set(finding, isWaiting ? 'waiting' : 'overdue');
   }
-  return queue;
+  return { queue, timers };
 }
 
 /** What was left of a `boot.autostart.delay` at that time. */

@@ -1,250 +1,251 @@
 import type { AlertSeries } from '../../checks/alert-series.ts';
-import type { CheckInput } from '../../checks/check.ts';
 import { type DatedFinding, isAbsence } from '../../checks/finding.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { timing } from '../../model/timing.ts';
-import { EndReasons } from '../end-reasons.ts';
-import { findingsOf, type Verdict } from '../incidents/verdict.ts';
-import { listRebootFindings } from '../reboots.ts';
+import { findingsOf } from '../incidents/verdict.ts';
+import { listRebootFindings, prepareOutageRebootTest } from '../reboots.ts';
 import type { Evaluation } from '../records.ts';
-import { faultKey } from '../text/clauses.ts';
+import type { Startup } from '../startup.ts';
+import { prepareBlockers } from './blockers.ts';
 import { readBootQueue } from './boot-queue.ts';
-import { followEnd } from './end-reason.ts';
-import { type Candidate, isSameEvent, listCandidates } from './match.ts';
-import type { Cover } from './outage.ts';
-import { isOpen, type Outage, restoreOutage, type StoredOutage, shiftOutage, storeOutage } from './outage.ts';
-import {
-  assign,
-  describe,
-  listOwnKeys,
-  mergedIncidentOf,
-  nextDescription,
-  nextTriggers,
-  prepareBlockers,
-} from './progress.ts';
-import { followReturn, isHiddenByReboot } from './returns.ts';
-import { awaitsProbe, indexDelays, isUrgent, keysOf, leaderOf, listUnconfirmedTriggers } from './triggers.ts';
+import { describeOutage, mergeCandidates, nextDescription } from './description.ts';
+import { prepareEndReasons } from './end-reason.ts';
+import { type Candidate, isSameEvent, listCandidates, listKeysToAdopt, listLiveKeys } from './match.ts';
+import { hasEnded, isOpen, type Outage, type OutageDraft, type OutageSeverity, type OutageState } from './outage.ts';
+import { PendingTriggers } from './pending.ts';
+import { listPhaseChanges, type PhaseChange } from './phase-changes.ts';
+import { observeAbsence } from './returns.ts';
+import { isUrgent, keysOf } from './triggers.ts';
 
-const READING = 'reading';
-const COMPLETE = 'complete';
+/*
+ * The lifecycle of outages. ../README.md has the diagram. This is the only file that changes an outage: the other files
+ * of this folder answer its questions.
+ */
 
-export interface StoredOutages {
-  readonly list: readonly StoredOutage[];
-  /** The starts of the conditions that have not been confirmed yet. */
-  readonly waits: readonly (readonly [key: string, sinceMs: number])[];
+export interface OutageStep extends Evaluation {
+  /** Time since the last update. */
+  readonly elapsedMs: number;
+  readonly startup: Startup;
+  /** The alerts of the current findings. Their delays in `limits` also apply to outages. */
+  readonly series: readonly AlertSeries[];
 }
 
-type DelayOf = ReturnType<typeof indexDelays>;
+export interface OutageUpdate {
+  readonly state: OutageState;
+  /** By the key of the finding. An outage notifies in place of the alerts of these findings. */
+  readonly severityByFinding: ReadonlyMap<string, OutageSeverity>;
+  readonly changes: readonly PhaseChange[];
+}
 
-/** Decides which broken incidents are newTriggers, and follows each outage to its end. See README.md. */
-export class Outages {
-  /** The oldest first, with those that have just ended. */
-  all: Outage[];
-  /** False until this process could have confirmed the outages that it has found at its start. */
-  isComplete = false;
-  #waits: Map<string, number>;
-  #earlierWaits = new Map<string, number>();
-  #nowMs = 0;
+/** Makes all transitions of one update. It works on copies, and changes none of its arguments. */
+export function nextOutages(state: OutageState, step: OutageStep): OutageUpdate {
+  const { input, startup, verdict } = step;
+  const { nowMs } = input;
+  const drafts = state.all.map((outage): OutageDraft => ({ ...outage }));
 
-  constructor({ list, waits }: StoredOutages = { list: [], waits: [] }, findings: readonly DatedFinding[] = []) {
-    this.all = list.map((stored) => restoreOutage(stored, findings));
-    this.#waits = new Map(waits);
+  // resolved → deleted
+  const outages = drafts.filter(({ endedAtMs = nowMs }) => nowMs - endedAtMs < timing.outage.keepResolved);
+
+  // firing ⇄ recovering → resolving. This comes first, so that what a server's return has left becomes a new outage.
+  if (!startup.awaitsReads) for (const outage of listOpen(outages, nowMs)) followServers(outage, step);
+
+  const boot = readBootQueue(findingsOf(verdict), input, state.bootQueues);
+  const candidates = listCandidates(verdict, boot.queue, outages, nowMs);
+  const pending = new PendingTriggers(state.pendingTriggers, candidates, step);
+
+  // pending → firing
+  for (const candidate of candidates)
+    if (pending.isDue(candidate)) fire(candidate, { ...step, candidates, outages, pending });
+
+  // firing or recovering ⇄ resolving, and warning → critical. Time alone turns resolving into resolved: see `phaseOf`.
+  const { escalations, severityByFinding } = followIncidents(listOpen(outages, nowMs), candidates, state, step);
+  for (const { key } of pending.listHeldBack()) severityByFinding.set(key, 'pending');
+
+  const findEndReason = prepareEndReasons(step);
+  for (const outage of outages) Object.assign(outage, findEndReason(outage));
+
+  return {
+    state: { all: outages, pendingTriggers: pending.timers, escalations, bootQueues: boot.timers },
+    severityByFinding,
+    changes: listPhaseChanges(state.all, [...new Set([...drafts, ...outages])], step),
+  };
+}
+
+const listOpen = (outages: readonly OutageDraft[], nowMs: number) => outages.filter((outage) => isOpen(outage, nowMs));
+
+/** Notes whether the failed servers of an outage answer again, and ends it if its other triggers outlast their recovery. */
+function followServers(outage: OutageDraft, evaluation: Evaluation): void {
+  const { nowMs } = evaluation.input;
+  const observed = observeAbsence(outage, evaluation);
+  if (!observed) return;
+  outage.absence = observed.absence;
+  const recoveringMs = nowMs - (observed.absence.returnedAtMs ?? nowMs);
+  // After a blackout, the servers return one by one.
+  const awaitsOtherServers = nowMs < outage.growsUntilMs && observed.areOthersAway;
+  if (recoveringMs < timing.outage.serverRecovery || awaitsOtherServers) return;
+  // Without triggers and causes, no incident continues the outage, so whatever is still broken notifies by itself.
+  outage.triggers = new Map();
+  outage.causes = new Set();
+  end(outage, nowMs);
+}
+
+function end(outage: OutageDraft, nowMs: number): void {
+  outage.endedAtMs ??= nowMs;
+  outage.growsUntilMs = Math.min(outage.growsUntilMs, nowMs);
+}
+
+interface FiringContext extends Evaluation {
+  readonly candidates: readonly Candidate[];
+  /** A new outage is added here. */
+  readonly outages: OutageDraft[];
+  readonly pending: PendingTriggers;
+}
+
+/** Reports the new triggers of an incident, together with those of the same event that are still pending. */
+function fire(candidate: Candidate, context: FiringContext): void {
+  const { candidates, input, pending } = context;
+  const sameEvent = candidates.filter((other) => pending.mayJoin(other) && isSameEvent(candidate, other));
+  const sameGroup = candidates.filter(({ group, isStop }) => group === candidate.group && !isStop);
+  const outage = escalateWarning(candidate, sameGroup, input.nowMs) ?? begin(sameEvent, context);
+  followServers(outage, context);
+  outage.isCritical ||= isUrgent(mergeCandidates(sameGroup));
+  for (const reported of sameEvent) {
+    outage.triggers = withLiveKeys(outage.triggers, listKeysToAdopt(outage, reported));
+    if (!reported.outages.includes(outage)) reported.outages.push(outage);
+    reported.newTriggers = [];
   }
+}
 
-  get open(): readonly Outage[] {
-    return this.all.filter((outage) => isOpen(outage, this.#nowMs));
-  }
+/** A second instance makes the warning about the first one critical. That notifies, so it needs no outage of its own. */
+function escalateWarning(candidate: Candidate, sameGroup: readonly Candidate[], nowMs: number) {
+  const warning = sameGroup.flatMap(({ outages }) => outages).find(({ isCritical }) => !isCritical);
+  if (!warning || candidate.outages.length > 0) return undefined;
+  const incident = mergeCandidates(sameGroup.filter((other) => other === candidate || other.outages.includes(warning)));
+  if (!isUrgent(incident)) return undefined;
+  return Object.assign(warning, describeOutage(incident, [], nowMs), { isCritical: true });
+}
 
-  /** The open ones, and those that have just ended, so that a slow scraper also gets the reason. */
-  listForScrape(): readonly Outage[] {
-    if (!this.isComplete) return [];
-    const due = this.all.filter(({ endedAtMs = this.#nowMs }) => this.#nowMs - endedAtMs < timing.outage.exposeEnded);
-    return [...new Map(due.map((outage) => [outage.id, outage])).values()];
-  }
+function begin(candidates: readonly Candidate[], { input, outages, pending, verdict }: FiringContext): OutageDraft {
+  const { nowMs } = input;
+  const incident = mergeCandidates(candidates);
+  const unmatched = candidates.filter((candidate) => candidate.outages.length === 0);
+  const leaders = (unmatched.length > 0 ? unmatched : candidates).flatMap(({ newTriggers }) => newTriggers.slice(0, 1));
+  const leader = leaders.reduce((a, b) => (a.thing < b.thing ? a : b));
+  // A server that is away but not yet known to have failed may turn out to be the cause.
+  const suspects = findingsOf(verdict).filter(
+    (finding) => isAbsence(finding) && !finding.planned && finding.state !== 'broken',
+  );
+  const continued = candidates.flatMap((candidate) => candidate.outages);
+  const outage: OutageDraft = {
+    id: findFreeId(leader.thing, listOpen(outages, nowMs)),
+    member: leader.member ?? '',
+    isCritical: isUrgent(incident),
+    sinceMs: (unmatched.length > 0 ? mergeCandidates(unmatched) : leader).sinceMs,
+    growsUntilMs: pending.startOf(candidates) + timing.outage.groupWindow,
+    triggers: new Map(suspects.map(({ thing }) => [thing, nowMs])),
+    seenTriggers: new Map(),
+    ...describeOutage(incident, continued, nowMs),
+  };
+  outages.push(outage);
+  return outage;
+}
 
-  /** @returns how the outages report each finding, by its key */
-  update(verdict: Verdict, series: readonly AlertSeries[], input: CheckInput): ReadonlyMap<string, Cover> {
-    const { limits, nowMs } = input;
-    this.#nowMs = nowMs;
-    this.#earlierWaits = this.#waits;
-    this.#waits = new Map();
-    const isReading =
-      findingsOf(verdict).some(({ awaitsFirstRead }) => awaitsFirstRead) &&
-      this.#ageOf(READING) < timing.startup.maxFirstRead;
-    this.isComplete ||= !isReading && this.#ageOf(COMPLETE) >= timing.startup.confirmOutages;
-    this.all = this.all.filter(({ endedAtMs = nowMs }) => nowMs - endedAtMs < timing.outage.keepResolved);
-    const unconfirmed = listUnconfirmedTriggers(findingsOf(verdict));
-    // A fault that has already waited for its check counts from the last update of that wait.
-    for (const { sinceMs, thing } of unconfirmed)
-      if (nowMs - sinceMs >= timing.outage.minCheckDelay) this.#waits.set(thing, nowMs);
-    if (!isReading) for (const outage of this.open) followReturn(outage, { input, verdict });
-    const queue = readBootQueue(findingsOf(verdict), input, (key) => this.#ageOf(key));
-    const candidates = listCandidates(verdict, queue, this.all, nowMs);
-    if (candidates.length + unconfirmed.length + this.all.length === 0) return new Map();
-    const delayOf = indexDelays(series, limits);
-    this.#confirm(candidates, delayOf, { input, verdict });
-    const covers = this.#followAll({ input, verdict }, candidates, !isReading);
-    const endings = new EndReasons(input, verdict);
-    for (const outage of this.all) followEnd(outage, endings, verdict);
-    const imminent = unconfirmed.filter(
-      ({ sinceMs, wait }) => Math.max(nowMs - sinceMs, wait?.afterMs ?? 0) < timing.outage.maxHoldBack,
-    );
-    const expected = [...imminent, ...candidates.flatMap((candidate) => this.#listExpected(candidate, delayOf))];
-    for (const { key } of [...expected, ...this.#holdWaiting(candidates)]) covers.set(key, 'expected');
-    return covers;
-  }
+function findFreeId(thing: string, open: readonly Outage[]): string {
+  let id = thing;
+  for (let number = 2; open.some((other) => other.id === id); number++) id = `${thing}#${number}`;
+  return id;
+}
 
-  /** Returns the findings that a boot explains. Services get further time to come up after their instance has started. */
-  #holdWaiting(candidates: readonly Candidate[]): readonly DatedFinding[] {
-    const findings = candidates.filter(({ isWaiting }) => isWaiting).flatMap(({ incident }) => incident.findings);
-    for (const { subject, thing } of findings)
-      if (subject.kind !== 'instance') this.#waits.set(thing, this.#nowMs + timing.outage.serviceGrace);
-    return findings;
-  }
+/** Lets each open outage follow the incidents that continue it. */
+function followIncidents(
+  open: readonly OutageDraft[],
+  candidates: readonly Candidate[],
+  state: OutageState,
+  step: OutageStep,
+) {
+  const { input, startup, verdict } = step;
+  const { nowMs } = input;
+  const escalations = new Map<string, number>();
+  const severityByFinding = new Map<string, OutageSeverity>();
+  if (open.length === 0) return { escalations, severityByFinding };
+  const listBlockers = prepareBlockers(verdict, candidates);
+  const isHiddenByReboot = prepareOutageRebootTest(listRebootFindings(findingsOf(verdict), input), input);
+  const candidatesByOutage = new Map<Outage, Candidate[]>();
+  for (const candidate of candidates)
+    for (const outage of candidate.outages) listAt(candidatesByOutage, outage).push(candidate);
 
-  #followAll({ input, verdict }: Evaluation, candidates: readonly Candidate[], isRead: boolean): Map<string, Cover> {
-    const covers = new Map<string, Cover>();
-    const blockersOf = prepareBlockers(verdict, candidates);
-    const rebootFindings = listRebootFindings(findingsOf(verdict), input);
-    const candidatesOf = new Map<Outage, Candidate[]>();
-    for (const candidate of candidates)
-      for (const outage of candidate.outages) listAt(candidatesOf, outage).push(candidate);
-    for (const outage of this.open) {
-      const isVisible = isRead && !isHiddenByReboot(outage, rebootFindings, input);
-      const reported = this.#follow(outage, candidatesOf.get(outage) ?? [], blockersOf(outage), isVisible);
-      for (const { key } of reported) covers.set(key, outage.isCritical ? 'critical' : (covers.get(key) ?? 'warning'));
+  for (const outage of open) {
+    const continuing = candidatesByOutage.get(outage) ?? [];
+    const blockers = listBlockers(outage);
+    const hasData = !startup.awaitsReads && !isHiddenByReboot(outage);
+    followTriggers(outage, continuing, blockers, { hasData, nowMs });
+    if (hasEnded(outage)) continue;
+    if (hasData && followDescription(outage, continuing, nowMs).needsPage) {
+      const sinceMs = state.escalations.get(outage.id) ?? nowMs;
+      escalations.set(outage.id, sinceMs);
+      outage.isCritical = nowMs - sinceMs >= timing.outage.escalateFor;
     }
-    return covers;
+    markReported(severityByFinding, outage, [...blockers, ...listFaults(continuing)]);
   }
+  return { escalations, severityByFinding };
+}
 
-  /** For how long each update has asked for this key. */
-  #ageOf(key: string): number {
-    const sinceMs = this.#earlierWaits.get(key) ?? this.#nowMs;
-    this.#waits.set(key, sinceMs);
-    return this.#nowMs - sinceMs;
-  }
+const listFaults = (candidates: readonly Candidate[]): readonly DatedFinding[] =>
+  candidates.flatMap(({ incident }) => incident.findings).filter(({ isMaintenance }) => !isMaintenance);
 
-  #confirm(candidates: readonly Candidate[], delayOf: DelayOf, { input, verdict }: Evaluation): void {
-    const listDueTriggers = (candidate: Candidate, usualMs: number) =>
-      candidate.newTriggers.filter(
-        (trigger) => this.#ageOf(trigger.thing) >= (delayOf(leaderOf(trigger, candidate)) ?? usualMs),
-      );
-    const areProbesPending = input.targets.some(
-      ({ isBeingRead, awaitsFirstRead, source }) => source === 'probes' && awaitsFirstRead && isBeingRead,
-    );
-    for (const candidate of candidates) {
-      if (listDueTriggers(candidate, timing.outage.for).length === 0) continue;
-      // After a pause or a reload, their first round decides between a warning and a page.
-      if (areProbesPending && !candidate.isGroupCritical) continue;
-      if (awaitsProbe(candidate, input) && listDueTriggers(candidate, timing.outage.forWithProbe).length === 0)
-        continue;
-      const together = candidates.filter(
-        (other) => listDueTriggers(other, 0).length > 0 && isSameEvent(candidate, other),
-      );
-      const peers = candidates.filter(({ group, isStop }) => group === candidate.group && !isStop);
-      const outage = this.#joinWarning(candidate, peers) ?? this.#begin(together, verdict);
-      followReturn(outage, { input, verdict });
-      outage.isCritical ||= isUrgent(mergedIncidentOf(peers));
-      for (const one of together) assign(one, outage);
-    }
-  }
+/** If several outages report a finding, the critical one counts. */
+function markReported(
+  severities: Map<string, OutageSeverity>,
+  outage: Outage,
+  findings: readonly DatedFinding[],
+): void {
+  for (const { key } of findings)
+    severities.set(key, outage.isCritical ? 'critical' : (severities.get(key) ?? 'warning'));
+}
 
-  /** A second instance makes the outage of the first one critical, which is a message too. */
-  #joinWarning(candidate: Candidate, peers: readonly Candidate[]): Outage | undefined {
-    const warning = peers.flatMap(({ outages }) => outages).find(({ isCritical }) => !isCritical);
-    if (!warning || candidate.outages.length > 0) return undefined;
-    const mergedIncident = mergedIncidentOf(
-      peers.filter((peer) => peer === candidate || peer.outages.includes(warning)),
-    );
-    warning.isCritical = isUrgent(mergedIncident);
-    if (!warning.isCritical) return undefined;
-    return Object.assign(warning, describe(mergedIncident, [], this.#nowMs));
+/**
+ * An outage ends with its last trigger, and continues if one returns. An accepted fault or planned work is no trigger.
+ * @param blockers findings that keep a trigger alive, because its state is unknown
+ * @param hasData false during the first reads, or while a reboot hides the fault. No trigger ends then.
+ */
+function followTriggers(
+  outage: OutageDraft,
+  continuing: readonly Candidate[],
+  blockers: readonly DatedFinding[],
+  { hasData, nowMs }: { readonly hasData: boolean; readonly nowMs: number },
+): void {
+  const liveKeys = new Set([
+    ...continuing.flatMap((candidate) => listLiveKeys(outage, candidate)),
+    ...blockers.flatMap(keysOf),
+  ]);
+  const seen = continuing.flatMap(({ triggers }) => triggers).filter(({ thing }) => liveKeys.has(thing));
+  outage.seenTriggers = new Map([...outage.seenTriggers, ...seen.map((trigger) => [trigger.key, trigger] as const)]);
+  const triggers = withLiveKeys(outage.triggers, liveKeys);
+  for (const [key, endedAtMs = nowMs] of triggers) {
+    if (!hasData || liveKeys.has(key)) continue;
+    if (nowMs - endedAtMs < timing.outage.keepFiringFor) triggers.set(key, endedAtMs);
+    else triggers.delete(key);
   }
+  outage.triggers = triggers;
+  if (liveKeys.size > 0) outage.endedAtMs = undefined;
+  else if (hasData) end(outage, nowMs);
+}
 
-  #begin(candidates: readonly Candidate[], verdict: Verdict): Outage {
-    const mergedIncident = mergedIncidentOf(candidates);
-    const unmatched = candidates.filter(({ outages }) => outages.length === 0);
-    const leaders = (unmatched.length > 0 ? unmatched : candidates).map(
-      ({ newTriggers }) => newTriggers[0] as DatedFinding,
-    );
-    const { member = '', sinceMs, thing } = leaders.reduce((a, b) => (a.thing < b.thing ? a : b));
-    const ageMs = candidates
-      .flatMap(({ newTriggers }) => newTriggers)
-      .reduce((max, trigger) => Math.max(max, this.#ageOf(trigger.thing)), 0);
-    let id = thing;
-    for (let number = 2; this.open.some((other) => other.id === id); number++) id = `${thing}#${number}`;
-    // One of these may turn out to be the cause.
-    const suspects = findingsOf(verdict).filter(
-      (finding) => isAbsence(finding) && !finding.planned && finding.state !== 'broken',
-    );
-    const outage: Outage = {
-      id,
-      member,
-      isCritical: isUrgent(mergedIncident),
-      sinceMs: unmatched.length > 0 ? mergedIncidentOf(unmatched).sinceMs : sinceMs,
-      growsUntilMs: this.#nowMs - ageMs + timing.outage.groupWindow,
-      seenTriggers: new Map(),
-      signs: new Map(suspects.map((server) => [server.thing, this.#nowMs])),
-      ...describe(
-        mergedIncident,
-        candidates.flatMap(({ outages }) => outages),
-        this.#nowMs,
-      ),
-    };
-    this.all.push(outage);
-    return outage;
-  }
+function withLiveKeys(triggers: Outage['triggers'], keys: Iterable<string>): Map<string, number | undefined> {
+  const result = new Map(triggers);
+  for (const key of keys) result.set(key, undefined);
+  return result;
+}
 
-  /** @returns the findings that the outage reports */
-  #follow(outage: Outage, candidates: readonly Candidate[], blockers: readonly DatedFinding[], isRead: boolean) {
-    const keys = new Set([
-      ...candidates.flatMap((candidate) => listOwnKeys(outage, candidate)),
-      ...blockers.flatMap(keysOf),
-    ]);
-    nextTriggers(outage, keys, this.#nowMs, isRead);
-    for (const trigger of candidates.flatMap(({ signs }) => signs))
-      if (keys.has(trigger.thing)) outage.seenTriggers.set(trigger.key, trigger);
-    if (outage.endedAtMs !== undefined) return [];
-    const alreadyNotified = candidates.filter(
-      ({ newTriggers, outages }) => newTriggers.length === 0 && outages.at(-1) === outage,
-    );
-    if (alreadyNotified.length > 0 && isRead) {
-      const mergedIncident = mergedIncidentOf(alreadyNotified);
-      const others = alreadyNotified.flatMap(({ outages }) => outages.slice(0, -1));
-      nextDescription(outage, mergedIncident, others, this.#nowMs);
-      const isFirstPage = !others.some(({ isCritical }) => isCritical);
-      outage.isCritical ||=
-        isFirstPage && isUrgent(mergedIncident) && this.#ageOf(`critical ${outage.id}`) >= timing.outage.escalateFor;
-    }
-    const findings = candidates.flatMap(({ incident }) => incident.findings);
-    return [...blockers, ...findings.filter(({ isMaintenance }) => !isMaintenance)];
-  }
-
-  /**
-   * The new signs that become an outage if they last. Their alerts must not get ahead of it. While the outage waits for
-   * a delay of the owner, other alerts keep their own.
-   */
-  #listExpected(candidate: Candidate, delayOf: DelayOf): readonly DatedFinding[] {
-    return candidate.newTriggers.filter((trigger) => {
-      const leader = leaderOf(trigger, candidate);
-      const ageMs = this.#ageOf(trigger.thing);
-      const hasWaitedForBoot = ageMs < 0 || trigger.mayBeRequested;
-      const isNew = hasWaitedForBoot || this.#nowMs - ageMs - trigger.sinceMs < timing.outage.groupWindow;
-      return (
-        isNew && !trigger.isMaintenance && (delayOf(leader) === undefined || faultKey(trigger) === faultKey(leader))
-      );
-    });
-  }
-
-  followClock(stepMs: number): void {
-    for (const [key, sinceMs] of this.#waits) this.#waits.set(key, sinceMs + stepMs);
-    for (const outage of this.all) shiftOutage(outage, stepMs);
-  }
-
-  toStored(): StoredOutages {
-    return {
-      list: this.all.map(storeOutage),
-      waits: [...this.#waits].filter(([key]) => key !== READING && key !== COMPLETE),
-    };
-  }
+/** Takes over the texts of the incidents that this outage has last notified about, and says whether a warning is too little. */
+function followDescription(outage: OutageDraft, continuing: readonly Candidate[], nowMs: number) {
+  const notified = continuing.filter(
+    ({ newTriggers, outages }) => newTriggers.length === 0 && outages.at(-1) === outage,
+  );
+  if (notified.length === 0) return { needsPage: false };
+  const incident = mergeCandidates(notified);
+  const olderOutages = notified.flatMap(({ outages }) => outages.slice(0, -1));
+  Object.assign(outage, nextDescription(outage, incident, olderOutages, nowMs));
+  const hasPaged = [outage, ...olderOutages].some(({ isCritical }) => isCritical);
+  return { needsPage: !hasPaged && isUrgent(incident) };
 }

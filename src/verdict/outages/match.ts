@@ -6,8 +6,7 @@ import { isLostInstance } from '../incidents/states/availability.ts';
 import { findingsOf, type Verdict } from '../incidents/verdict.ts';
 import { faultKey } from '../text/clauses.ts';
 import type { BootQueue } from './boot-queue.ts';
-import { hasLiveTrigger, isOpen, type Outage } from './outage.ts';
-import { hasReturned } from './returns.ts';
+import { hasEnded, hasLiveTrigger, hasReturned, isOpen, type Outage, type OutageDraft } from './outage.ts';
 import {
   type BrokenIncident,
   isFailedServer,
@@ -17,106 +16,106 @@ import {
   listBrokenIncidents,
 } from './triggers.ts';
 
-/** A broken incident, and what the owner has been alreadyNotified about it. */
+/* Decides which outages an incident continues, and which of its triggers need a notification of their own. */
+
+/** A broken incident, with the outages that have notified about it. It only exists during one update. */
 export interface Candidate extends BrokenIncident {
-  /** The outages that it continues, the oldest first. */
-  readonly outages: Outage[];
-  /** The signs that need a message of their own, if they last. */
+  /** The outages that the incident continues, the oldest first. */
+  readonly outages: OutageDraft[];
+  /** The triggers that need a new notification if they last. */
   newTriggers: readonly DatedFinding[];
 }
 
-/** Assigns the broken incidents to the open outages. */
+/** Matches the broken incidents with the open outages. */
 export function listCandidates(
   verdict: Verdict,
   queue: BootQueue,
-  all: readonly Outage[],
+  all: readonly OutageDraft[],
   nowMs: number,
 ): readonly Candidate[] {
   const open = all.filter((outage) => isOpen(outage, nowMs));
   const isAfterBoot = queue.size > 0 || all.some(hasReturned);
   const byKey = new Map<string, Outage[]>();
   for (const outage of open)
-    for (const key of [...outage.signs.keys(), ...outage.causes]) listAt(byKey, key).push(outage);
-  const candidates = listBrokenIncidents(verdict, queue).map((one): Candidate => {
-    const near = new Set(one.incident.findings.flatMap(keysOf).flatMap((key) => byKey.get(key) ?? []));
-    return { ...one, outages: open.filter((outage) => near.has(outage) && continues(one, outage)), newTriggers: [] };
+    for (const key of [...outage.triggers.keys(), ...outage.causes]) listAt(byKey, key).push(outage);
+  const candidates = listBrokenIncidents(verdict, queue).map((broken): Candidate => {
+    const related = new Set(broken.incident.findings.flatMap(keysOf).flatMap((key) => byKey.get(key) ?? []));
+    const outages = open.filter((outage) => related.has(outage) && continuesOutage(broken, outage));
+    return { ...broken, outages, newTriggers: [] };
   });
   const continued = new Set(candidates.flatMap(({ outages }) => outages));
-  const ending = open.filter((outage) => outage.endedAtMs === undefined && !continued.has(outage));
-  // While the servers return from a blackout one by one, the checks cannot tell what else they explain.
+  const aboutToEnd = open.filter((outage) => !hasEnded(outage) && !continued.has(outage));
+  // While the servers return from a blackout one by one, the checks cannot tell what else the missing servers explain.
   const lacksServer = findingsOf(verdict).some(isServerTrigger);
   const blackouts = open.filter((outage) => lacksServer && nowMs < outage.growsUntilMs && isBlackout(outage));
   for (const candidate of candidates.filter(({ isStop }) => !isStop)) {
-    const { outages, signs } = candidate;
+    const { outages, triggers } = candidate;
     if (outages.length === 0 && candidate.incident.cause.subject.kind !== 'instance') outages.push(...blackouts);
-    if (outages.length === 0) outages.push(...ending.filter((outage) => takesOver(candidate, outage)));
-    const isNew = (trigger: DatedFinding) =>
-      isMajor(trigger) &&
-      !outages.some(
-        (outage) => knows(outage, trigger) || blackouts.includes(outage) || growsBy(outage, trigger, candidate, nowMs),
+    if (outages.length === 0) outages.push(...aboutToEnd.filter((outage) => hasSameLosses(candidate, outage)));
+    const isReported = (trigger: DatedFinding) =>
+      outages.some(
+        (outage) =>
+          hasTrigger(outage, trigger) || blackouts.includes(outage) || isLateEffect(trigger, candidate, outage, nowMs),
       );
-    candidate.newTriggers =
-      outages.length === 0 || (isAfterBoot && hasUnnotifiedCause(candidate)) ? signs : signs.filter(isNew);
+    const isAllNew = outages.length === 0 || (isAfterBoot && hasUnnotifiedCause(candidate));
+    candidate.newTriggers = isAllNew
+      ? triggers
+      : triggers.filter((trigger) => isMajor(trigger) && !isReported(trigger));
   }
   return candidates;
 }
 
 /**
- * A pool that is missing after a boot must not hide in the outage of an instance that crashed earlier, or in that of
- * several servers of which another one is still away.
+ * A pool that is missing after a boot must not hide in the outage of an instance that crashed earlier, or in the outage
+ * of several servers of which another one is still away.
  */
 function hasUnnotifiedCause({ incident: { cause }, outages }: Candidate): boolean {
   const { member, subject, thing } = cause;
   const isLocal = member !== undefined && (subject.kind === 'pool' || subject.kind === 'network');
-  const covers = (outage: Outage) =>
-    hasReturned(outage) || (outage.absence && !isLocal) || outage.causes.has(thing) || knows(outage, cause);
-  return subject.kind !== 'instance' && !outages.some(covers);
+  const reportsCause = (outage: Outage) =>
+    hasReturned(outage) || (outage.absence && !isLocal) || outage.causes.has(thing) || hasTrigger(outage, cause);
+  return subject.kind !== 'instance' && !outages.some(reportsCause);
 }
 
 const isBlackout = ({ causes, id }: Outage): boolean => [id, ...causes].some((thing) => thing.startsWith('target.'));
 
-/** After its end, only its own cause continues an outage. */
-function continues(one: BrokenIncident, outage: Outage): boolean {
-  const { causes, findings } = one.incident;
+/** An incident continues an outage with the same cause, or with a trigger in common. After the end, only the cause counts. */
+function continuesOutage(broken: BrokenIncident, outage: Outage): boolean {
+  const { causes, findings } = broken.incident;
   const isCause = ({ thing }: DatedFinding) => outage.causes.has(thing);
-  if (outage.endedAtMs !== undefined) return !one.isStop && causes.some(isCause);
+  if (hasEnded(outage)) return !broken.isStop && causes.some(isCause);
   const isLive = (trigger: DatedFinding) => keysOf(trigger).some((key) => hasLiveTrigger(outage, key));
-  return findings.some(isCause) || (isAsUrgent(one, outage) && one.signs.some(isLive));
+  return findings.some(isCause) || (isAsUrgent(broken, outage) && broken.triggers.some(isLive));
 }
 
 /** One instance that stays down after the repair of its server must not keep the pager's incident open. */
 const isAsUrgent = ({ isGroupCritical }: BrokenIncident, { isCritical }: Outage): boolean =>
   isGroupCritical || !isCritical;
 
-/** The instances have been down without a break, although no finding is the same. */
-function takesOver(one: BrokenIncident, outage: Outage): boolean {
-  const { lost } = outage;
-  return isAsUrgent(one, outage) && one.incident.losses.some((loss) => isLostInstance(loss) && lost.has(loss.name));
-}
+/** Whether instances of the outage have been down without a break, although no finding is the same. */
+const hasSameLosses = (broken: BrokenIncident, outage: Outage): boolean =>
+  isAsUrgent(broken, outage) &&
+  broken.incident.losses.some((loss) => isLostInstance(loss) && outage.lost.has(loss.name));
 
-export function knows({ signs }: Outage, trigger: DatedFinding): boolean {
+/** Includes the triggers that have just ended. */
+function hasTrigger({ triggers }: Outage, trigger: DatedFinding): boolean {
   const { keys, kind } = trigger.subject;
   // What remains of a lost redundancy, such as one of two address families, has a longer id.
-  const isRest = kind === 'redundancy' && signs.has(thingId(kind, ...keys.slice(0, 1)));
-  return isRest || keysOf(trigger).some((key) => signs.has(key));
+  const isRest = kind === 'redundancy' && triggers.has(thingId(kind, ...keys.slice(0, 1)));
+  return isRest || keysOf(trigger).some((key) => triggers.has(key));
 }
 
-/** Whether a grave trigger is only a late view of the same event. A server is missed sooner than its effects show. */
-function growsBy(
-  { causes, growsUntilMs, id }: Outage,
-  trigger: DatedFinding,
-  { incident }: BrokenIncident,
-  nowMs: number,
-): boolean {
-  if (isFailedServer(trigger))
-    return (
-      nowMs < growsUntilMs - timing.outage.groupWindow + timing.outage.serverGroupWindow && !id.startsWith('server.')
-    );
+/** Whether a major trigger is only a late view of the event that began the outage. */
+function isLateEffect(trigger: DatedFinding, { incident }: BrokenIncident, outage: Outage, nowMs: number): boolean {
+  const { causes, growsUntilMs, id } = outage;
+  const serverWindowEndMs = growsUntilMs - timing.outage.groupWindow + timing.outage.serverGroupWindow;
+  // A second server always notifies.
+  if (isFailedServer(trigger)) return nowMs < serverWindowEndMs && !id.startsWith('server.');
   const isRelated = (finding: DatedFinding) => causes.has(finding.thing) || isFailedServer(finding);
   return nowMs < growsUntilMs && incident.findings.some(isRelated);
 }
 
-/** Whether the newTriggers of two incidents belong in one message. */
+/** Whether the new triggers of two incidents belong in one notification. */
 export function isSameEvent(a: Candidate, b: Candidate): boolean {
   if (faultKey(a.incident.cause) === faultKey(b.incident.cause)) return true;
   const majorKeysOf = ({ newTriggers }: Candidate) => newTriggers.filter(isMajor).flatMap(keysOf);
@@ -126,3 +125,27 @@ export function isSameEvent(a: Candidate, b: Candidate): boolean {
   const isWorsening = a.outages.length + b.outages.length > 0;
   return isWorsening ? ofA.length > 0 && ofB.length > 0 : ofA.some((key) => ofB.includes(key));
 }
+
+/** The keys of the triggers that an outage takes over when it notifies about the incident. */
+export const listKeysToAdopt = (outage: Outage, candidate: Candidate): readonly string[] =>
+  candidate.triggers
+    .filter((trigger) => !predates(trigger, candidate, outage))
+    .filter((trigger) => !candidate.outages.some((older) => hasTrigger(older, trigger)))
+    .flatMap(keysOf);
+
+/** The keys of the incident's triggers that keep this outage open, and not another outage of the same incident. */
+export function listLiveKeys(outage: Outage, candidate: Candidate): readonly string[] {
+  const { incident, newTriggers, outages, triggers } = candidate;
+  if (newTriggers.length > 0) return triggers.flatMap(keysOf).filter((key) => hasLiveTrigger(outage, key));
+  const outageOfCause = outages.find(({ causes }) => causes.has(incident.cause.thing)) ?? outages.at(-1);
+  const belongsToOutage = (trigger: DatedFinding) => {
+    if (outages.some((other) => hasTrigger(other, trigger))) return hasTrigger(outage, trigger);
+    if (isMajor(trigger)) return outage === outages.at(-1);
+    return outage === outageOfCause && !predates(trigger, candidate, outage);
+  };
+  return triggers.filter(belongsToOutage).flatMap(keysOf);
+}
+
+/** An instance that was stopped before its server failed does not keep the server's outage open. */
+const predates = (trigger: DatedFinding, { triggers }: Candidate, { sinceMs }: Outage): boolean =>
+  trigger.subject.kind === 'instance' && trigger !== triggers[0] && trigger.sinceMs < sinceMs;

@@ -3,37 +3,39 @@ import { timing } from '../../model/timing.ts';
 import type { EndReason } from '../end-reasons.ts';
 import type { OutageTexts } from '../text/outage-texts.ts';
 
-/** What the owner is alreadyNotified once: a confirmed incident in which clients have lost something. See README.md. */
-export interface Outage {
-  /** A thing, so that replicas choose the same one, and a silence cannot cover an unrelated outage. It never changes. */
+/** A confirmed incident in which clients have lost something. It sends one notification, and one closing message. */
+export interface Outage extends OutageDescription {
+  /** The id of a thing, so that replicas choose the same id, and a silence cannot cover an unrelated outage. */
   readonly id: string;
   /** The server of that thing, or empty. */
   readonly member: string;
-  /** It does not become a warning again. */
-  isCritical: boolean;
-  sinceMs: number;
-  /** Faults that begin until then belong to the same event. */
-  growsUntilMs: number;
-  /** Set while it has no trigger. */
-  endedAtMs?: number | undefined;
-  /** Why it has ended, if rackwatch knows. */
-  ending?: EndReason | undefined;
-  /** Each trigger that this process has seen, by the key of its finding. It is not stored. */
-  readonly seenTriggers: Map<string, DatedFinding>;
-  /** The keys of its signs, each with the time at which it has ended. */
-  readonly signs: Map<string, number | undefined>;
-  /** Set if it reports failed servers. */
-  absence?: Absence | undefined;
+  /** A critical outage never becomes a warning again. */
+  readonly isCritical: boolean;
+  readonly sinceMs: number;
+  /** Faults that begin until this time belong to the same event. */
+  readonly growsUntilMs: number;
+  /** Set while the outage has no trigger. */
+  readonly endedAtMs?: number | undefined;
+  /** Undefined if the outage has not ended, or rackwatch doesn't know why it has. */
+  readonly endReason?: EndReason | undefined;
+  /** The keys of the triggers. A trigger that has just ended has the time of its end. */
+  readonly triggers: ReadonlyMap<string, number | undefined>;
+  /** Each trigger that this process has seen, by the key of its finding. The stored findings restore this map. */
+  readonly seenTriggers: ReadonlyMap<string, DatedFinding>;
+  /** Set if the outage reports failed servers. */
+  readonly absence?: Absence | undefined;
+}
 
-  // The rest is from the last time that its group was taken over.
-  texts: OutageTexts;
-  describedAtMs: number;
+/** What an outage has last taken over from its incidents. */
+export interface OutageDescription {
+  readonly texts: OutageTexts;
+  readonly describedAtMs: number;
   /** Ids of things. */
-  causes: ReadonlySet<string>;
-  /** The ids that another process may have given it. */
-  aliases: readonly string[];
+  readonly causes: ReadonlySet<string>;
+  /** The ids that another process may have given to the outage. */
+  readonly aliases: readonly string[];
   /** Names of the instances that are down. */
-  lost: ReadonlySet<string>;
+  readonly lost: ReadonlySet<string>;
 }
 
 export interface Absence {
@@ -46,38 +48,52 @@ export interface Absence {
   readonly closingTitle?: string | undefined;
 }
 
-export const isOpen = ({ endedAtMs }: Outage, nowMs: number): boolean =>
-  nowMs - (endedAtMs ?? nowMs) < timing.outage.keepFiringFor;
+/** A copy of an outage that `nextOutages` changes during one update. */
+export type OutageDraft = { -readonly [Field in keyof Outage]: Outage[Field] };
 
-export const hasLiveTrigger = ({ signs }: Outage, key: string): boolean =>
-  signs.has(key) && signs.get(key) === undefined;
+/** When each condition began, by its key. A timer ends in the first update in which its condition is false. */
+export type Timers = ReadonlyMap<string, number>;
 
-export const storeOutage = ({ seenTriggers: _, ...outage }: Outage) => ({
-  ...outage,
-  signs: [...outage.signs].map(([key, endedAtMs]) => ({ key, endedAtMs })),
-  causes: [...outage.causes],
-  lost: [...outage.lost],
-});
-
-export type StoredOutage = ReturnType<typeof storeOutage>;
-
-/** @param findings those that were stored with it */
-export function restoreOutage(stored: StoredOutage, findings: readonly DatedFinding[]): Outage {
-  const signs = new Map(stored.signs.map(({ endedAtMs, key }) => [key, endedAtMs]));
-  const own = findings.filter(({ silence, state, thing }) => signs.has(thing) && (state === 'broken' || silence));
-  const seenTriggers = new Map(own.map((trigger) => [trigger.key, trigger]));
-  return { ...stored, signs, seenTriggers, causes: new Set(stored.causes), lost: new Set(stored.lost) };
+export interface OutageState {
+  /** The oldest first, including those that have just been resolved. */
+  readonly all: readonly Outage[];
+  /** For the triggers that no outage reports yet, by their thing. */
+  readonly pendingTriggers: Timers;
+  /** For the warnings that have a reason to become critical, by their id. */
+  readonly escalations: Timers;
+  /** For the queues of instances that servers start after a boot, by server and length of the queue. */
+  readonly bootQueues: Timers;
 }
 
-export function shiftOutage(outage: Outage, stepMs: number): void {
-  outage.sinceMs += stepMs;
-  outage.growsUntilMs += stepMs;
-  outage.describedAtMs += stepMs;
-  outage.endedAtMs &&= outage.endedAtMs + stepMs;
-  if (outage.absence?.returnedAtMs)
-    outage.absence = { ...outage.absence, returnedAtMs: outage.absence.returnedAtMs + stepMs };
-  for (const [key, endedAtMs] of outage.signs) outage.signs.set(key, endedAtMs && endedAtMs + stepMs);
+export const noOutages: OutageState = {
+  all: [],
+  pendingTriggers: new Map(),
+  escalations: new Map(),
+  bootQueues: new Map(),
+};
+
+/** `pending` has no `Outage` yet, only the timers of its triggers. */
+export type OutagePhase = 'pending' | 'firing' | 'recovering' | 'resolving' | 'resolved';
+
+export function phaseOf(outage: Outage, nowMs: number): Exclude<OutagePhase, 'pending'> {
+  if (outage.endedAtMs === undefined) return hasReturned(outage) ? 'recovering' : 'firing';
+  return nowMs - outage.endedAtMs < timing.outage.keepFiringFor ? 'resolving' : 'resolved';
 }
 
-/** The severity of the outage that reports a finding. `expected`: an outage will, if the finding lasts. */
-export type Cover = 'critical' | 'warning' | 'expected';
+/** Whether an incident can still continue the outage. */
+export const isOpen = (outage: Outage, nowMs: number): boolean => phaseOf(outage, nowMs) !== 'resolved';
+
+/** Whether the outage is resolving or resolved. */
+export const hasEnded = ({ endedAtMs }: Outage): boolean => endedAtMs !== undefined;
+
+/** Whether the failed servers of the outage answer again. This stays true after its end. */
+export const hasReturned = ({ absence }: Outage): boolean => absence?.returnedAtMs !== undefined;
+
+/** Whether the outage has ended although it still had triggers. Without causes, no incident can continue it. */
+export const isForceResolved = (outage: Outage): boolean => hasEnded(outage) && outage.causes.size === 0;
+
+export const hasLiveTrigger = ({ triggers }: Outage, key: string): boolean =>
+  triggers.has(key) && triggers.get(key) === undefined;
+
+/** The severity of the outage that reports a finding. `pending`: an outage will report it if it lasts. */
+export type OutageSeverity = 'critical' | 'warning' | 'pending';

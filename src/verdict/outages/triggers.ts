@@ -13,17 +13,19 @@ import type { Verdict } from '../incidents/verdict.ts';
 import { isOutage } from '../text/clauses.ts';
 import type { BootQueue } from './boot-queue.ts';
 
+/* A trigger is a finding because of which an incident is broken. It begins an outage if it lasts. */
+
 /** A broken incident, with what decides about its outage. */
 export interface BrokenIncident {
   readonly incident: Incident;
-  /** The group in which the pages show it. */
+  /** The group in which the web UI shows the incident. */
   readonly group: Incident;
   readonly isGroupCritical: boolean;
-  /** The findings because of which it is broken, the most telling first. */
-  readonly signs: readonly DatedFinding[];
-  /** No outage reports it: a user may have stopped these instances, which have their own alerts, or they are waiting. */
+  /** Major triggers first, and then causes before effects. */
+  readonly triggers: readonly DatedFinding[];
+  /** No outage begins: a user may have stopped the instances, which have their own alerts, or they are waiting. */
   readonly isStop: boolean;
-  /** Their server is about to start these instances, so nothing notifies. */
+  /** The server is about to start the instances, so nothing notifies. */
   readonly isWaiting: boolean;
 }
 
@@ -32,20 +34,23 @@ export const isFailedServer = (finding: DatedFinding): boolean => isAbsence(find
 export const isServerTrigger = (finding: DatedFinding): boolean =>
   finding.silence !== undefined || isFailedServer(finding);
 
-/** Such a trigger is newTriggers even if an earlier outage seems to explain it. */
+/** A major trigger notifies even if an earlier outage seems to explain it. */
 export const isMajor = (trigger: DatedFinding): boolean =>
   isServerTrigger(trigger) || (isOutage(trigger) && trigger.affectsAll === true);
 
-/** The check of a thing can change. Two checks report a lost quorum, with different things and the same words. */
+/** A trigger is identified by its thing, because its check can change. Two checks report a lost quorum, with different things and the same words. */
 export const keysOf = ({ affectsAll, brief, thing }: DatedFinding): readonly string[] =>
   affectsAll && brief ? [thing, brief] : [thing];
 
 const isCriticalAlert = (name: string): boolean => faultsByName.get(name)?.alert.severity === 'critical';
 
+/** Whether the incident pages. Otherwise, its outage is a warning. */
 export function isUrgent({ findings, losses }: Incident): boolean {
   const isCritical = (finding: DatedFinding) =>
     isMajor(finding) || (isOutage(finding) && finding.subject.kind === 'probe') || isCriticalAlert(finding.check);
-  const certain = findings.filter((one) => !one.isMaintenance && !one.isUnconfirmed && !lacksCollector(one));
+  const certain = findings.filter(
+    (finding) => !finding.isMaintenance && !finding.isUnconfirmed && !lacksCollector(finding),
+  );
   return certain.some(isCritical) || losses.filter(isLostInstance).length > 1;
 }
 
@@ -65,18 +70,18 @@ export function listBrokenIncidents({ groups, incidents }: Verdict, queue: BootQ
     const entry = { group, isGroupCritical: isUrgent(group) };
     for (const finding of group.findings) groupsByFinding.set(finding, entry);
   }
-  const cases: BrokenIncident[] = [];
+  const brokenIncidents: BrokenIncident[] = [];
   for (const incident of incidents) {
     const entry = groupsByFinding.get(incident.cause);
     if (!entry) continue;
-    const signs = listTriggers(incident);
+    const triggers = listTriggers(incident);
     const isWaiting = incident.causes.every((cause) => queue.get(cause) === 'waiting');
     const mayBeRequested = (cause: DatedFinding) =>
       cause.mayBeRequested && !cause.work && queue.get(cause) !== 'overdue';
-    const isStop = isWaiting || (incident.causes.every(mayBeRequested) && !signs.some(isMajor));
-    cases.push({ ...entry, incident, signs, isStop, isWaiting });
+    const isStop = isWaiting || (incident.causes.every(mayBeRequested) && !triggers.some(isMajor));
+    brokenIncidents.push({ ...entry, incident, triggers, isStop, isWaiting });
   }
-  return cases;
+  return brokenIncidents;
 }
 
 function listTriggers({ causes, findings, losses }: Incident): readonly DatedFinding[] {
@@ -88,14 +93,14 @@ function listTriggers({ causes, findings, losses }: Incident): readonly DatedFin
     .toSorted((a, b) => rankOf(a) - rankOf(b) || (a.thing < b.thing ? -1 : 1));
 }
 
-/** The findings that become signs when their checks stop waiting. None during a new stop, which may be their cause. */
+/** The findings that become triggers when their checks stop waiting. None during a new stop, which may be their cause. */
 export function listUnconfirmedTriggers(findings: readonly DatedFinding[]): readonly DatedFinding[] {
   const waiting = findings.filter(({ ifConfirmed }) => ifConfirmed?.state === 'broken');
   return waiting.some(({ mayBeRequested }) => mayBeRequested) ? [] : waiting;
 }
 
-/** The trigger whose delay applies to this one. A delay for a lesser fault does not hold back a grave effect. */
-export function leaderOf(trigger: DatedFinding, { signs: [first = trigger] }: BrokenIncident): DatedFinding {
+/** The trigger whose delay applies to this trigger. A delay for a lesser fault does not hold back a major effect. */
+export function leaderOf(trigger: DatedFinding, { triggers: [first = trigger] }: BrokenIncident): DatedFinding {
   return isMajor(trigger) && !first.silence ? trigger : first;
 }
 

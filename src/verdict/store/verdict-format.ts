@@ -2,11 +2,10 @@ import * as z from 'zod';
 import { type DatedFinding, findingStates, verdictStates } from '../../checks/finding.ts';
 import { clusterParts } from '../../engine/cluster-part.ts';
 import { opaqueThing } from '../../model/things.ts';
-import type { StoredEnd } from '../alerts/ended-alerts.ts';
-import { endReasons } from '../end-reasons.ts';
+import { type EndReason, endReasons } from '../end-reasons.ts';
 import type { PreviousVerdict } from '../incidents/verdict.ts';
-import type { StoredOutages } from '../outages/lifecycle.ts';
-import type { StoredRecovery } from '../silences/acceptances/recoveries.ts';
+import type { Outage } from '../outages/outage.ts';
+import type { Recovery } from '../silences/acceptances/recoveries.ts';
 
 /* The format of `STATE.verdict`. Only these fields are written and read, and each keeps its name and its meaning. */
 
@@ -116,6 +115,14 @@ export type StoredCount = z.output<typeof countSchema>;
 
 const ending = z.object({ reason: z.enum(endReasons), untilMs: optional(time) });
 
+/** `ending` is `endReason`, and `signs` are the triggers. */
+export interface StoredOutage extends Omit<Outage, 'endReason' | 'triggers' | 'seenTriggers' | 'causes' | 'lost'> {
+  readonly ending?: EndReason | undefined;
+  readonly signs: readonly { readonly key: string; readonly endedAtMs?: number | undefined }[];
+  readonly causes: readonly string[];
+  readonly lost: readonly string[];
+}
+
 const outageSchema = z.object({
   id: z.string(),
   member: z.string(),
@@ -133,7 +140,7 @@ const outageSchema = z.object({
   causes: z.array(z.string()),
   aliases: z.array(z.string()),
   lost: z.array(z.string()),
-} satisfies Record<keyof StoredOutages['list'][number], z.ZodType>);
+} satisfies Record<keyof StoredOutage, z.ZodType>);
 
 const summary = { state: z.enum(verdictStates), sentence: text, sinceMs: time };
 
@@ -157,6 +164,12 @@ const fileWith = (finding: z.ZodType) =>
     recoveries: optional(z.array(z.object({ key: z.string(), subject, healthyMs: z.number() }))),
   });
 
+interface StoredAlert {
+  readonly alert: string;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly ending: EndReason;
+}
+
 export interface StoredVerdict {
   readonly atMs: number;
   readonly verdict: PreviousVerdict;
@@ -164,9 +177,11 @@ export interface StoredVerdict {
   readonly unread?: readonly string[] | undefined;
   readonly counts?: readonly StoredCount[] | undefined;
   readonly countedSinceMs?: number | undefined;
-  readonly outages?: StoredOutages | undefined;
-  readonly endedAlerts?: readonly StoredEnd[] | undefined;
-  readonly recoveries?: readonly StoredRecovery[] | undefined;
+  readonly outages?:
+    | { readonly list: readonly StoredOutage[]; readonly waits: readonly (readonly [key: string, sinceMs: number])[] }
+    | undefined;
+  readonly endedAlerts?: readonly StoredAlert[] | undefined;
+  readonly recoveries?: readonly Recovery[] | undefined;
 }
 
 const readFinding = z

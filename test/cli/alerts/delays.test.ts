@@ -5,7 +5,7 @@ import { faults } from '../../../src/checks/index.ts';
 import { createLimits } from '../../../src/checks/limits.ts';
 import { describeDelay } from '../../../src/cli/alerts/delays.ts';
 import { thingOf } from '../../../src/model/things.ts';
-import { FindingAlerts } from '../../../src/verdict/alerts/finding-alerts.ts';
+import { type ActiveAlerts, listExposed, nextActiveAlerts } from '../../../src/verdict/alerts/lifecycle.ts';
 import { secondsOf } from '../../alerts/shipped.ts';
 
 /** The second in which rackwatch exposes the series of a finding that began at 0. */
@@ -19,10 +19,15 @@ function findExposure(fields: Partial<DatedFinding>, limits: CheckInput['limits'
     rows: [],
     missingRoutes: [],
   };
-  const alerts = new FindingAlerts();
+  let alerts: ActiveAlerts = new Map();
   for (let seconds = 0; seconds < 600; seconds += 10) {
-    alerts.update([finding as DatedFinding], new Map(), { ...input, nowMs: 1000 * seconds } as CheckInput);
-    if (alerts.exposed.some(({ fault }) => fault.name === fields.check)) return seconds;
+    alerts = nextActiveAlerts(alerts, {
+      input: { ...input, nowMs: 1000 * seconds } as CheckInput,
+      findings: [finding as DatedFinding],
+      elapsedMs: 10_000,
+      outageSeverityByFinding: new Map(),
+    }).active;
+    if (listExposed(alerts).some(({ fault }) => fault.name === fields.check)) return seconds;
   }
   return Number.NaN;
 }

@@ -45,9 +45,10 @@ describe.each(releasesWith(STATE))('the files of a killed process of %s', (relea
     const { verdict, version, ...rest } = stored('.verdict');
     const parts = verdict.parts.map((part: { findings: Record<string, unknown>[] }) => ({
       ...part,
-      findings: part.findings.map(({ isAbsent, lost, many, ...fields }) => ({
+      findings: part.findings.map(({ isAbsent, isPending, lost, many, ...fields }) => ({
         ...fields,
         ...(isAbsent !== undefined && { isOutOfService: isAbsent }),
+        ...(isPending !== undefined && { awaitsFirstRead: isPending }),
         ...(lost !== undefined && { possibleCauses: lost }),
         ...(many !== undefined && { plural: many }),
       })),

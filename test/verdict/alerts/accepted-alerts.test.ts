@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { DatedFinding } from '../../../src/checks/finding.ts';
 import { thingOf } from '../../../src/model/things.ts';
-import { AcceptedAlerts } from '../../../src/verdict/alerts/accepted-alerts.ts';
+import { nextSilenced, noHints } from '../../../src/verdict/alerts/rule-hints.ts';
 import { findingAbout, rowNeeding } from '../../checks/findings.ts';
 import { inputOf } from '../../checks/judging.ts';
 
@@ -14,10 +14,15 @@ const session = (router: string, more: Partial<DatedFinding> = {}) =>
   finding('BgpTransitSessionDown', `session.${router}`, { labels: { router, vrf: 'default', peer: 'isp' }, ...more });
 
 function track() {
-  const alerts = new AcceptedAlerts();
+  let hints = noHints.silenced;
+  let lastMinute = 0;
   return (minute: number, findings: readonly DatedFinding[], input = {}) => {
-    alerts.update(findings, inputOf({}, { nowMs: minute * MINUTE_MS, ...input }));
-    return alerts.series.map(({ alert, labels }) => [alert, ...Object.values(labels)].join(' ').trim()).toSorted();
+    const elapsedMs = (minute - lastMinute) * MINUTE_MS;
+    lastMinute = minute;
+    hints = nextSilenced(hints, { findings, elapsedMs, input: inputOf({}, { nowMs: minute * MINUTE_MS, ...input }) });
+    return [...hints.values()]
+      .map(({ alert, labels }) => [alert, ...Object.values(labels)].join(' ').trim())
+      .toSorted();
   };
 }
 

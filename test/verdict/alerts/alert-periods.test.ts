@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { CheckInput } from '../../../src/checks/check.ts';
 import type { DatedFinding } from '../../../src/checks/finding.ts';
 import { factsView } from '../../../src/engine/insight.ts';
-import { AlertPeriods } from '../../../src/verdict/alerts/alert-periods.ts';
+import { nextPeriods, noHints } from '../../../src/verdict/alerts/rule-hints.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -17,7 +17,8 @@ const finding = (check: string, minute: number, more: Partial<DatedFinding> = {}
 
 /** The periods after these updates: `CephOsdDown 1-5`, or `CephOsdDown 1-` while the fault lasts. */
 function periodsAfter(findingsByMinute: Readonly<Record<number, readonly DatedFinding[]>>): readonly string[] {
-  const periods = new AlertPeriods();
+  let { periods } = noHints;
+  let lastMinute = 0;
   for (const [minute, findings] of Object.entries(findingsByMinute)) {
     const input: Partial<CheckInput> = {
       nowMs: Number(minute) * MINUTE_MS,
@@ -25,9 +26,13 @@ function periodsAfter(findingsByMinute: Readonly<Record<number, readonly DatedFi
       rows: [],
       targets: [],
     };
-    periods.update(findings, input as CheckInput);
+    const elapsedMs = (Number(minute) - lastMinute) * MINUTE_MS;
+    lastMinute = Number(minute);
+    periods = nextPeriods(periods, { findings, elapsedMs, input: input as CheckInput });
   }
-  return periods.all.map((one) => `${one.alert} ${one.fromMs / MINUTE_MS}-${one.hasEnded ? one.toMs / MINUTE_MS : ''}`);
+  return [...periods.values()].map(
+    ({ alert, fromMs, hasEnded, toMs }) => `${alert} ${fromMs / MINUTE_MS}-${hasEnded ? toMs / MINUTE_MS : ''}`,
+  );
 }
 
 const osd = finding('CephOsdDown', 1);

@@ -23,9 +23,9 @@ function serve(stepSeconds = 15, limits: LimitSettings = {}) {
       nowMs += 1000 * stepSeconds;
       evaluator.update(viewsOf(structuredClone(observed), awaitsFirstRead), nowMs);
     }
-    return evaluator.alerts
-      .report([])
-      ?.alerts.map(({ explanation, fault }) => (explanation ? `${fault.name} by ${explanation}` : fault.name));
+    return evaluator
+      .reportAlerts([])
+      ?.alerts.map(({ inhibitedBy, fault }) => (inhibitedBy ? `${fault.name} by ${inhibitedBy}` : fault.name));
   };
 }
 

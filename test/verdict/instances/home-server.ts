@@ -70,7 +70,7 @@ export class HomeServer {
   }
 
   get endReasons() {
-    return this.#evaluator.alerts.report([])?.ended.map(({ ending }) => ending.reason);
+    return this.#evaluator.reportAlerts([])?.resolved.map(({ endReason }) => endReason?.reason);
   }
 
   get records() {
@@ -139,22 +139,22 @@ export class HomeServer {
   }
 
   #notify(): void {
-    const { alerts, ended, outages } = this.#evaluator.alerts.report([]) ?? expect.unreachable();
-    const ofOutages = outages.open.map(({ absence, ending, id, isCritical, texts: { hint, title } }) => ({
+    const { alerts, openOutages, resolved } = this.#evaluator.reportAlerts([]) ?? expect.unreachable();
+    const ofOutages = openOutages.map(({ absence, endReason, id, isCritical, texts: { hint, title } }) => ({
       id,
       text: `${isCritical ? 'critical' : 'warning'}: ${title}${hint && `. ${hint}`}`,
-      end: `${ending?.reason ?? 'ended'}: ${absence?.closingTitle ?? title}`,
+      end: `${endReason?.reason ?? 'ended'}: ${absence?.closingTitle ?? title}`,
     }));
     // These have the shortest delay. The stories in test/alerts/messages run the real rules.
-    const ofAlerts = alerts.flatMap(({ explanation, fault, labels }) => {
+    const ofAlerts = alerts.flatMap(({ fault, inhibitedBy, labels }) => {
       const id = `${fault.name} ${labels['name']}`;
-      return fault.alert.for?.[0] === '1m' && (!explanation || this.#open.has(id)) ? { id, text: id, end: '' } : [];
+      return fault.alert.for?.[0] === '1m' && (!inhibitedBy || this.#open.has(id)) ? { id, text: id, end: '' } : [];
     });
     const firing = [...ofOutages, ...ofAlerts];
     const open = new Map(firing.map(({ end, id }) => [id, end]));
     for (const { id, text } of firing) if (!this.#open.has(id)) this.messages.push(text);
     const reasons = new Map(
-      ended.map(({ ending, fault, labels }) => [`${fault.name} ${labels['name']}`, ending.reason]),
+      resolved.map(({ endReason, fault, labels }) => [`${fault.name} ${labels['name']}`, endReason?.reason]),
     );
     for (const [id, end] of this.#open)
       if (!open.has(id)) this.messages.push(end || `${reasons.get(id) ?? 'ended'}: ${id}`);

@@ -156,7 +156,7 @@ export function serve() {
       for (const result of results) if (!('failure' in result)) successes.set(result.name, nowMs);
       const dated = results.map((result) => ({ ...result, passedAtMs: successes.get(result.name) }));
       const { verdict } = evaluator.update(viewsOf(observe(faults, dated)), nowMs);
-      const outages = evaluator.alerts.report([])?.outages.open ?? [];
+      const outages = evaluator.openOutages;
       const messages = outages.map(({ isCritical, texts }) => ({ isCritical, ...texts }));
       return { ...verdict, findings: findingsOf(verdict), messages };
     };

@@ -149,7 +149,7 @@ export const clusterCases = {
   'outage.exposeEnded': crashAndRepair,
   'outage.keepResolved': (cluster) => {
     history(healthy, [webDown, 60], [healthy, 400])(cluster);
-    cluster.note(`${cluster.evaluator.alerts.report([])?.outages.all.length} outages are remembered`);
+    cluster.note(`${cluster.evaluator.reportAlerts([])?.outages.length} outages are remembered`);
   },
   'alert.confirmingRead': (cluster) => {
     cluster.hold(healthy, 60);
@@ -181,6 +181,6 @@ export const clusterCases = {
     history(healthy, [webDown, 15])(cluster);
     await cluster.restart(240);
     cluster.hold(webDown, 5);
-    cluster.note(`${cluster.evaluator.alerts.openOutages.length} open outages`);
+    cluster.note(`${cluster.evaluator.openOutages.length} open outages`);
   },
 } satisfies Partial<Record<DelayName, Case>>;

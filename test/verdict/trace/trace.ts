@@ -73,7 +73,7 @@ export const parseSamples = (page: string): readonly Sample[] =>
 export function scrapeAlerts(evaluator: Evaluator): readonly Sample[] {
   const samples: Sample[] = [];
   const emit: Emit = ({ name }, labels, value) => void samples.push({ family: name, labels: { ...labels }, value });
-  emitAlerts(emit, evaluator.alerts.report(['lxd']) ?? expect.unreachable());
+  emitAlerts(emit, evaluator.reportAlerts(['lxd']) ?? expect.unreachable());
   return samples;
 }
 

@@ -1,0 +1,131 @@
+import type { DatedFinding } from '../../checks/finding.ts';
+import { faultsByName } from '../../checks/index.ts';
+import { HOUR_MS } from '../../engine/units.ts';
+import { timing } from '../../model/timing.ts';
+import { listWithReason, type ResolvedAlert, type ResolvedAlerts } from '../alerts/resolved.ts';
+import { keyOfSeries } from '../alerts/series.ts';
+import { allFindingsOf, type PreviousVerdict, shiftVerdict } from '../incidents/verdict.ts';
+import type { Outage, OutageState, Timers } from '../outages/outage.ts';
+import { pauseRecoveries } from '../silences/acceptances/recoveries.ts';
+import { type EvaluatorState, emptyState, previousFindingsOf, shiftOutages } from '../state.ts';
+import { restoreCounts, storeCounts } from './stored-counts.ts';
+import type { StoredOutage, StoredVerdict } from './verdict-format.ts';
+
+/* What survives a restart, and under which names. Active alerts and hints don't: the rules of Prometheus keep them. */
+
+/** Undefined until this process has a verdict of its own. */
+export function storeState(state: EvaluatorState): StoredVerdict | undefined {
+  const { countedSinceMs, outages, unread, verdict } = state;
+  if (!verdict || verdict.isStored) return undefined;
+  return {
+    atMs: verdict.atMs ?? 0,
+    verdict,
+    switchedOff: verdict.switchedOff,
+    unread,
+    counts: storeCounts(state.counts, previousFindingsOf(state)),
+    countedSinceMs,
+    outages: { list: outages.all.map(storeOutage), waits: storeTimers(outages) },
+    recoveries: [...pauseRecoveries(state.recoveries).values()],
+    endedAlerts: listWithReason(state.resolvedAlerts).map(({ endReason, fault, labels }) => ({
+      alert: fault.name,
+      labels,
+      ending: endReason,
+    })),
+  };
+}
+
+export function restoreState(stored: StoredVerdict | undefined, nowMs: number): EvaluatorState {
+  if (!stored) return emptyState;
+  const absentMs = nowMs - stored.atMs;
+  const mayContinueWaits = absentMs <= timing.startup.maxGap;
+  // A host without a battery boots in the past, until it has set its clock.
+  const isClockUnset = absentMs < -HOUR_MS;
+  const unshifted = restoreVerdict(stored, mayContinueWaits);
+  const verdict = isClockUnset ? shiftVerdict(unshifted, absentMs) : unshifted;
+  const findings = allFindingsOf(verdict);
+  const { list = [], waits = [] } = stored.outages ?? {};
+  const outages = {
+    all: list.map((outage) => restoreOutage(outage, findings)),
+    ...restoreTimers(mayContinueWaits ? waits : []),
+  };
+  return {
+    ...emptyState,
+    verdict,
+    resumption: { before: verdict },
+    storedStarts: new Set(isClockUnset ? [] : findings.map(({ sinceMs }) => sinceMs)),
+    counts: restoreCounts(stored.counts ?? [], findings, absentMs),
+    countedSinceMs: stored.counts ? stored.countedSinceMs : nowMs,
+    unread: stored.unread ?? [],
+    recoveries: new Map(stored.recoveries?.map((recovery) => [recovery.key, recovery])),
+    outages: absentMs < 0 ? shiftOutages(outages, absentMs) : outages,
+    // Prometheus may not have scraped their reasons before the last process stopped.
+    resolvedAlerts: restoreResolvedAlerts(absentMs < HOUR_MS ? stored.endedAlerts : []),
+  };
+}
+
+function restoreVerdict({ atMs, switchedOff, verdict }: StoredVerdict, mayContinueWaits: boolean): PreviousVerdict {
+  const mayContinue = ({ isUnconfirmed }: DatedFinding) => !isUnconfirmed || mayContinueWaits;
+  const parts = verdict.parts.map((part) => ({ ...part, findings: part.findings.filter(mayContinue) }));
+  return { ...verdict, parts, switchedOff, atMs, isStored: true };
+}
+
+const storeOutage = ({ endReason, seenTriggers: _, triggers, ...outage }: Outage): StoredOutage => ({
+  ...outage,
+  ending: endReason,
+  signs: [...triggers].map(([key, endedAtMs]) => ({ key, endedAtMs })),
+  causes: [...outage.causes],
+  lost: [...outage.lost],
+});
+
+/** @param findings those that were stored with the outage */
+function restoreOutage({ ending, signs, ...stored }: StoredOutage, findings: readonly DatedFinding[]): Outage {
+  const triggers = new Map(signs.map(({ endedAtMs, key }) => [key, endedAtMs]));
+  const seen = findings.filter(({ silence, state, thing }) => triggers.has(thing) && (state === 'broken' || silence));
+  return {
+    ...stored,
+    endReason: ending,
+    triggers,
+    seenTriggers: new Map(seen.map((trigger) => [trigger.key, trigger])),
+    causes: new Set(stored.causes),
+    lost: new Set(stored.lost),
+  };
+}
+
+/** The file has one list for all timers. The keys of pending triggers have no prefix. */
+type Waits = NonNullable<StoredVerdict['outages']>['waits'];
+const ESCALATION = 'critical ';
+const BOOT_QUEUE = 'boot ';
+
+function storeTimers({ bootQueues, escalations, pendingTriggers }: OutageState): Waits {
+  const withPrefix = (prefix: string, timers: Timers) =>
+    [...timers].map(([key, sinceMs]) => [prefix + key, sinceMs] as const);
+  return [...pendingTriggers, ...withPrefix(ESCALATION, escalations), ...withPrefix(BOOT_QUEUE, bootQueues)];
+}
+
+function restoreTimers(waits: Waits): Omit<OutageState, 'all'> {
+  const ofPrefix = (prefix: string) =>
+    new Map(
+      waits.filter(([key]) => key.startsWith(prefix)).map(([key, sinceMs]) => [key.slice(prefix.length), sinceMs]),
+    );
+  const pendingTriggers = new Map(waits.filter(([key]) => !key.startsWith(ESCALATION) && !key.startsWith(BOOT_QUEUE)));
+  return { pendingTriggers, escalations: ofPrefix(ESCALATION), bootQueues: ofPrefix(BOOT_QUEUE) };
+}
+
+function restoreResolvedAlerts(stored: StoredVerdict['endedAlerts'] = []): ResolvedAlerts {
+  const alerts = new Map<string, ResolvedAlert>();
+  for (const { alert, ending, labels } of stored) {
+    const fault = faultsByName.get(alert);
+    if (!fault) continue;
+    const resolved = {
+      fault,
+      labels,
+      endReason: ending,
+      findings: [],
+      value: 1,
+      ageMs: 0,
+      knownKeys: new Set<string>(),
+    };
+    alerts.set(keyOfSeries(resolved), resolved);
+  }
+  return alerts;
+}
