@@ -46,9 +46,9 @@ export function readState(file: string): State {
 }
 
 export const writeState = (file: string, { sources, things }: State): void =>
-  replaceFile(file, { version: 1, sources, things });
+  replaceDurably(file, { version: 1, sources, things });
 
-function replaceFile(file: string, content: object): void {
+function replaceDurably(file: string, content: object): void {
   assertWasRead(file);
   disk.call('replaceDurably', file, `${JSON.stringify(content)}\n`, dirname(file));
 }
@@ -62,7 +62,8 @@ const periodsSchema = z.object({
 export const periodFile = (file: string): string => `${file}.missed`;
 
 export function writeMissingPeriods(file: string, missed: readonly MissingPeriod[]): void {
-  if (missed.length > 0 || disk.call('exists', periodFile(file))) replaceFile(periodFile(file), { version: 1, missed });
+  if (missed.length > 0 || disk.call('exists', periodFile(file)))
+    replaceDurably(periodFile(file), { version: 1, missed });
 }
 
 /** Without the file, the durations restart at 0, so things are reported as missing for longer. */

@@ -1,11 +1,8 @@
 import type { Logger } from 'pino';
 import * as z from 'zod';
-import { disk } from '../../archive/disk.ts';
 import { verdictStates } from '../../checks/finding.ts';
 import { clusterParts } from '../../engine/cluster-part.ts';
-import { replaceFile } from '../store/line-file.ts';
-import { FileFailures } from '../store/stored-file.ts';
-import { readOrMoveAside, readVersioned } from '../store/versioned-file.ts';
+import { StateFile, type StateFormat } from '../store/state-file.ts';
 import { losses } from './affected.ts';
 import type { Past } from './history.ts';
 import { MAX_ENTRIES } from './incident-log.ts';
@@ -56,52 +53,26 @@ function writeIntervalMs({ atMs, entries }: Past): number {
   return Math.min(WRITE_INTERVAL_MS, ...ongoing.map(({ fromMs, toMs }) => MAX_LOST_SHARE * (toMs - fromMs)));
 }
 
-const historyFile = (stateFile: string): string => `${stateFile}.history`;
+/** A change of an incident or a state is written at once. */
+function describeChanges({ entries, spans }: Past): string {
+  const open = entries.filter(({ toMs }) => toMs === undefined);
+  return JSON.stringify([
+    open.map(({ affected, fromMs, size, state, thing }) => [thing, fromMs, state, size, affected?.length]),
+    Object.values(spans).map((ofPart) => ofPart.at(-1)),
+  ]);
+}
 
-/** Keeps the history across restarts. No error of the file is thrown. */
-export class HistoryFile {
-  readonly #log: Logger;
-  #writtenChanges = '';
-  #writtenAtMs = 0;
-  #fingerprint = '';
-  readonly failures: FileFailures;
+const historyFormat: StateFormat<Past> = {
+  suffix: '.history',
+  name: 'the history',
+  schema: fileSchema,
+  changeKeyOf: describeChanges,
+  intervalMsOf: writeIntervalMs,
+};
 
+/** Keeps the history across restarts. */
+export class HistoryFile extends StateFile<Past> {
   constructor(log: Logger) {
-    this.#log = log;
-    this.failures = new FileFailures(log);
-  }
-
-  read(stateFile: string): Past | undefined {
-    const file = historyFile(stateFile);
-    return readOrMoveAside(file, () => readVersioned(file, fileSchema), this.#log);
-  }
-
-  /** Writes the history if an incident or a state has changed, and at least every five minutes. */
-  update(stateFile: string, past: Past): void {
-    const open = past.entries.filter(({ toMs }) => toMs === undefined);
-    const changes = JSON.stringify([
-      open.map(({ affected, fromMs, size, state, thing }) => [thing, fromMs, state, size, affected?.length]),
-      Object.values(past.spans).map((spans) => spans.at(-1)),
-    ]);
-    if (changes === this.#writtenChanges && Math.abs(past.atMs - this.#writtenAtMs) < writeIntervalMs(past)) return;
-    this.#writtenChanges = changes;
-    this.write(stateFile, past);
-  }
-
-  write(stateFile: string, past: Past): void {
-    this.#writtenAtMs = past.atMs;
-    this.failures.attempt('write the history', () => replaceFile(historyFile(stateFile), JSON.stringify(past)));
-  }
-
-  /** Reads the history that another process writes. Undefined if it has not changed. */
-  readIfChanged(stateFile: string): Past | undefined {
-    const file = historyFile(stateFile);
-    let past: Past | undefined;
-    this.failures.attempt('read the history', () => {
-      const fingerprint = disk.call('fingerprint', file);
-      if (fingerprint !== this.#fingerprint) past = readVersioned(file, fileSchema);
-      this.#fingerprint = fingerprint;
-    });
-    return past;
+    super(historyFormat, log);
   }
 }

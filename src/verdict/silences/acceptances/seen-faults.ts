@@ -3,9 +3,9 @@ import { hostname } from 'node:os';
 import type { Logger } from 'pino';
 import * as z from 'zod';
 import { type DatedFinding, type FindingId, findingKey, findingStates } from '../../../checks/finding.ts';
-import { parseJson, readIfExists, replaceFile } from '../../store/line-file.ts';
-import { FileFailures } from '../../store/stored-file.ts';
-import { readOrMoveAside, readVersioned } from '../../store/versioned-file.ts';
+import { parseJson, readIfExists } from '../../store/line-file.ts';
+import { StateFile, type StateFormat } from '../../store/state-file.ts';
+import type { FileFailures } from '../../store/stored-file.ts';
 import type { WorkScope } from '../planned-work/work.ts';
 import type { Situation } from './reconcile.ts';
 
@@ -48,11 +48,17 @@ const MEMORY_MS = 24 * 3_600_000;
 const MAX_FAULTS = 10_000;
 const HEARTBEAT_MS = 5 * 60_000;
 
-const seenFile = (stateFile: string): string => `${stateFile}.seen`;
+const seenFormat: StateFormat<SeenFile> = {
+  suffix: '.seen',
+  name: 'the recent faults',
+  schema: fileSchema,
+  changeKeyOf: ({ completeSources, faults, scopes }) => JSON.stringify([completeSources, faults, scopes]),
+  intervalMsOf: () => HEARTBEAT_MS,
+};
 
 /** Returns undefined if the file does not exist or is invalid. */
 export function readSeenFaults(stateFile: string, nowMs: number): SeenFile | undefined {
-  const { data } = fileSchema.safeParse(parseJson(readIfExists(seenFile(stateFile))));
+  const { data } = fileSchema.safeParse(parseJson(readIfExists(stateFile + seenFormat.suffix)));
   return data && recentPart(data, nowMs);
 }
 
@@ -92,18 +98,17 @@ function toSeenFault(finding: DatedFinding): SeenFault {
 
 /** Lists the faults of the last day in a file, with which `rackwatch accept` verifies its arguments. */
 export class SeenFaults {
-  readonly #log: Logger;
-  #file: string | undefined;
+  readonly #file: StateFile<SeenFile>;
+  readonly #process = { pid: process.pid, namespace: pidNamespace() };
+  #stateFile: string | undefined;
   #faults: readonly SeenFault[] = [];
   #scopes: SeenFile['scopes'];
   #updatedAtMs = 0;
-  #writtenText = '';
-  #writtenAtMs = 0;
   readonly failures: FileFailures;
 
   constructor(log: Logger) {
-    this.#log = log;
-    this.failures = new FileFailures(log);
+    this.#file = new StateFile(seenFormat, log);
+    this.failures = this.#file.failures;
   }
 
   /** Writes the file if the faults have changed, and as a heartbeat. @param sources the sources of this process */
@@ -112,7 +117,7 @@ export class SeenFaults {
     { findings, nowMs, scopes, targets }: Observed,
     sources: readonly string[],
   ): void {
-    if (stateFile !== this.#file) this.#open(stateFile, nowMs);
+    if (stateFile !== this.#stateFile) this.#open(stateFile, nowMs);
     if (stateFile === undefined) return;
     this.#updatedAtMs = nowMs;
     this.#scopes = scopes;
@@ -126,11 +131,7 @@ export class SeenFaults {
     // Checks combine several sources, so one that has not been read can hide faults of all.
     const isComplete = current.length <= MAX_FAULTS && !targets.some(({ awaitsFirstRead }) => awaitsFirstRead);
     const content = { completeSources: isComplete ? [...sources] : [], faults: [...this.#faults], scopes };
-    const text = JSON.stringify(content);
-    if (text === this.#writtenText && Math.abs(nowMs - this.#writtenAtMs) < HEARTBEAT_MS) return;
-    this.#write({ atMs: nowMs, process: { pid: process.pid, namespace: pidNamespace() }, ...content });
-    this.#writtenText = text;
-    this.#writtenAtMs = nowMs;
+    this.#file.update(stateFile, { atMs: nowMs, process: this.#process, ...content });
   }
 
   /** The display name of a fault of the last day. */
@@ -140,24 +141,15 @@ export class SeenFaults {
 
   /** Records that the process has stopped. */
   close(): void {
-    this.#write({ atMs: this.#updatedAtMs, completeSources: [], faults: [...this.#faults], scopes: this.#scopes });
-    this.#file = undefined;
+    const content = { atMs: this.#updatedAtMs, completeSources: [], faults: [...this.#faults], scopes: this.#scopes };
+    if (this.#stateFile !== undefined) this.#file.write(this.#stateFile, content);
+    this.#stateFile = undefined;
   }
 
   #open(stateFile: string | undefined, nowMs: number): void {
     this.close();
-    this.#file = stateFile;
-    this.#writtenText = '';
-    this.#faults = [];
-    if (stateFile === undefined) return;
-    const file = seenFile(stateFile);
-    const stored = readOrMoveAside(file, () => readVersioned(file, fileSchema), this.#log);
-    if (stored) this.#faults = recentPart(stored, nowMs).faults;
-  }
-
-  #write(content: SeenFile): void {
-    const file = this.#file;
-    if (file === undefined) return;
-    this.failures.attempt('write the recent faults', () => replaceFile(seenFile(file), JSON.stringify(content)));
+    this.#stateFile = stateFile;
+    const stored = stateFile === undefined ? undefined : this.#file.read(stateFile);
+    this.#faults = stored ? recentPart(stored, nowMs).faults : [];
   }
 }
