@@ -5,7 +5,7 @@ import type { DatedFinding, Finding, OldEvidence } from './finding.ts';
 import { findingKey, isWorse, lacksCollector } from './finding.ts';
 import { partsOfSource } from './watching/targets.ts';
 
-/** Relates findings to the reads that have failed (verdict/evidence/). No check has to do that itself. */
+/** Relates findings to the reads that have failed (verdict/findings/evidence/). No check has to do that itself. */
 export interface Evidence {
   /** Undefined if current facts alone show the fault. */
   ofFound(finding: Finding): OldEvidence | undefined;

@@ -3,7 +3,7 @@ import type { Limits } from '../../checks/template.ts';
 import { durationMsOf, formatDuration } from '../../engine/units.ts';
 import { timing } from '../../model/timing.ts';
 
-/* The time from the start of a fault to its alert. `isDue` in src/verdict/alerts/finding-alerts.ts decides when `for` begins. */
+/* The time from the start of a fault to its alert. `isDue` in src/verdict/alerts/lifecycle.ts decides when `for` begins. */
 
 /**
  * Examples: `5m`, `7m (5m in rackwatch, then 2m in the rule)`, `1m, or 5m if the stop may have been requested`.

@@ -40,7 +40,7 @@ export interface InstanceFacts {
   readonly isExpected?: boolean;
   /** Set if it only has the power state of an imported backup or a restored snapshot. model/lasting/ adds it. */
   readonly isDormant?: true;
-  /** It was expected to run before planned work, and is still stopped after it. verdict/planned-work/ adds it. */
+  /** It was expected to run before planned work, and is still stopped after it. verdict/silences/planned-work/ adds it. */
   readonly isLeftStopped?: true;
   /** Its keys below `user.rackwatch.`, without that prefix. Foreign text. */
   readonly exceptions?: readonly (readonly [key: string, value: string])[];

@@ -64,7 +64,7 @@ function lastGoodReadMs(
 }
 
 /**
- * A cause that has just been confirmed began with its first sign: an effect that was seen shortly before, or another
+ * A cause that has just been confirmed began with its first symptom: an effect that was seen shortly before, or another
  * absence of the same server. The history has that start too.
  */
 export function withEarliestStarts(

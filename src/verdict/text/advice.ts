@@ -2,7 +2,7 @@ import type { DatedFinding } from '../../checks/finding.ts';
 import { fillIn } from '../../checks/index.ts';
 import type { IncidentParts } from './description.ts';
 
-/** What the owner has to do, in the words of the card, the week and the message. */
+/** What the owner has to do, as the web UI, the weekly report and the notifications say it. */
 interface Advice {
   /** `Start web/www` */
   readonly action: string;

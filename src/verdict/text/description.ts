@@ -17,7 +17,7 @@ export interface IncidentParts {
   readonly losses: readonly Availability[];
 }
 
-/** The words of the card, `status`, the history, the week and the message. No text ends with a full stop. */
+/** The texts of an incident, for the web UI, `status`, the history, the weekly report and the notifications. No text ends with a full stop. */
 export interface Description {
   /** The causes: `2 monitors are down (langara and orilla)`. */
   readonly what: string;

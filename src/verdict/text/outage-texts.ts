@@ -5,7 +5,7 @@ import type { Incident } from '../incidents/incidents.ts';
 import { adviceOf } from './advice.ts';
 import { affectedBeyond, stableTextOf } from './description.ts';
 
-/** The words of the card. They become labels, so they have only names and our own phrases, except for `quotesError`. */
+/** The texts of an outage's notification. They become labels, so they have only names and our own phrases, except for `quotesError`. */
 export interface OutageTexts {
   /** The check of the cause, whose runbook applies. */
   readonly check: string;
