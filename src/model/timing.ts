@@ -116,7 +116,7 @@ export const timing = {
     keepFindingFiring: 3 * MINUTE_MS,
     /** `keep_firing_for` of an alert with PromQL. It is longer, because no check smooths its expression. */
     keepPromqlFiring: 5 * MINUTE_MS,
-    /** The rules keep the last series of a process that is absent or starting for this time. It covers a restart or an upgrade. */
+    /** The rules keep an alert that doesn't fire yet for this time while rackwatch is absent. It covers a restart or an upgrade. */
     keepDuringRestart: 5 * MINUTE_MS,
     /** How far a closing alert looks back for its last series. It is shorter than `keep_firing_for`, so it cannot revive an ended alert. */
     closing: 150 * SECOND_MS,

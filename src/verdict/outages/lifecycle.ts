@@ -59,6 +59,7 @@ export function nextOutages(state: OutageState, step: OutageStep): OutageUpdate 
 
   // firing or recovering ⇄ resolving, and warning → critical. Time alone turns resolving into resolved: see `phaseOf`.
   const { escalations, severityByFinding } = followIncidents(listOpen(outages, nowMs), candidates, state, step);
+  // The alerts of pending triggers must not notify ahead of their outage.
   for (const { key } of pending.listHeldBack()) severityByFinding.set(key, 'pending');
 
   const findEndReason = prepareEndReasons(step);
@@ -131,7 +132,8 @@ function begin(candidates: readonly Candidate[], { input, outages, pending, verd
   const unmatched = candidates.filter((candidate) => candidate.outages.length === 0);
   const leaders = (unmatched.length > 0 ? unmatched : candidates).flatMap(({ newTriggers }) => newTriggers.slice(0, 1));
   const leader = leaders.reduce((a, b) => (a.thing < b.thing ? a : b));
-  // A server that is away but not yet known to have failed may turn out to be the cause.
+  // A server that is away but not yet known to have failed may turn out to be the cause. It is noted as a trigger that
+  // has just ended: it doesn't keep the outage open, but doesn't notify again if it is confirmed soon.
   const suspects = findingsOf(verdict).filter(
     (finding) => isAbsence(finding) && !finding.planned && finding.state !== 'broken',
   );
@@ -179,6 +181,7 @@ function followIncidents(
     const blockers = listBlockers(outage);
     const hasData = !startup.awaitsReads && !isHiddenByReboot(outage);
     followTriggers(outage, continuing, blockers, { hasData, nowMs });
+    // A resolving outage is still open, but keeps its texts and reports no finding.
     if (hasEnded(outage)) continue;
     if (hasData && followDescription(outage, continuing, nowMs).needsPage) {
       const sinceMs = state.escalations.get(outage.id) ?? nowMs;
@@ -231,13 +234,14 @@ function followTriggers(
   else if (hasData) end(outage, nowMs);
 }
 
+/** Marks these triggers as present. `Outage.triggers` has the end of each trigger, which is undefined while it lasts. */
 function withLiveKeys(triggers: Outage['triggers'], keys: Iterable<string>): Map<string, number | undefined> {
   const result = new Map(triggers);
   for (const key of keys) result.set(key, undefined);
   return result;
 }
 
-/** Takes over the texts of the incidents that this outage has last notified about, and says whether a warning is too little. */
+/** Takes over the texts of the incidents that this outage has last notified about, and says whether it must become critical. */
 function followDescription(outage: OutageDraft, continuing: readonly Candidate[], nowMs: number) {
   const notified = continuing.filter(
     ({ newTriggers, outages }) => newTriggers.length === 0 && outages.at(-1) === outage,
