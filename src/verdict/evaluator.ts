@@ -45,7 +45,7 @@ import { restoreState, storeState } from './store/stored-state.ts';
 
 /**
  * Combines the facts of all targets. It runs the insights, tracks which expected things are missing, and computes the
- * verdict. Only `update` changes the state and writes files.
+ * verdict. `update` advances the state after a read. The methods that answer a question change nothing.
  */
 export class Evaluator {
   readonly weeklyReport: StateFolder['weeklyReport'];

@@ -46,7 +46,7 @@ export function nextOutages(state: OutageState, step: OutageStep): OutageUpdate 
   // resolved → deleted
   const outages = drafts.filter(({ endedAtMs = nowMs }) => nowMs - endedAtMs < timing.outage.keepResolved);
 
-  // firing ⇄ recovering → resolving. This comes first, so that what a server's return has left becomes a new outage.
+  // firing ⇄ recovering → resolving. This comes first, so that a fault that outlasts a server's return can begin a new outage below.
   if (!startup.awaitsReads) for (const outage of listOpen(outages, nowMs)) followServers(outage, step);
 
   const boot = readBootQueue(findingsOf(verdict), input, state.bootQueues);
@@ -106,7 +106,7 @@ interface FiringContext extends Evaluation {
 function fire(candidate: Candidate, context: FiringContext): void {
   const { candidates, input, pending } = context;
   const sameEvent = candidates.filter((other) => pending.mayJoin(other) && isSameEvent(candidate, other));
-  const sameGroup = candidates.filter(({ group, isStop }) => group === candidate.group && !isStop);
+  const sameGroup = candidates.filter(({ group, beginsNoOutage }) => group === candidate.group && !beginsNoOutage);
   const outage = escalateWarning(candidate, sameGroup, input.nowMs) ?? begin(sameEvent, context);
   followServers(outage, context);
   outage.isCritical ||= isUrgent(mergeCandidates(sameGroup));

@@ -48,7 +48,7 @@ export function listCandidates(
   // While the servers return from a blackout one by one, the checks cannot tell what else the missing servers explain.
   const lacksServer = findingsOf(verdict).some(isServerTrigger);
   const blackouts = open.filter((outage) => lacksServer && nowMs < outage.growsUntilMs && isBlackout(outage));
-  for (const candidate of candidates.filter(({ isStop }) => !isStop)) {
+  for (const candidate of candidates.filter(({ beginsNoOutage }) => !beginsNoOutage)) {
     const { outages, triggers } = candidate;
     if (outages.length === 0 && candidate.incident.cause.subject.kind !== 'instance') outages.push(...blackouts);
     if (outages.length === 0) outages.push(...aboutToEnd.filter((outage) => hasSameLosses(candidate, outage)));
@@ -83,18 +83,18 @@ const isBlackout = ({ causes, id }: Outage): boolean => [id, ...causes].some((th
 function continuesOutage(broken: BrokenIncident, outage: Outage): boolean {
   const { causes, findings } = broken.incident;
   const isCause = ({ thing }: DatedFinding) => outage.causes.has(thing);
-  if (hasEnded(outage)) return !broken.isStop && causes.some(isCause);
+  if (hasEnded(outage)) return !broken.beginsNoOutage && causes.some(isCause);
   const isLive = (trigger: DatedFinding) => keysOf(trigger).some((key) => hasLiveTrigger(outage, key));
-  return findings.some(isCause) || (isAsUrgent(broken, outage) && broken.triggers.some(isLive));
+  return findings.some(isCause) || (isUrgentEnoughFor(broken, outage) && broken.triggers.some(isLive));
 }
 
 /** One instance that stays down after the repair of its server must not keep the pager's incident open. */
-const isAsUrgent = ({ isGroupCritical }: BrokenIncident, { isCritical }: Outage): boolean =>
+const isUrgentEnoughFor = ({ isGroupCritical }: BrokenIncident, { isCritical }: Outage): boolean =>
   isGroupCritical || !isCritical;
 
 /** Whether instances of the outage have been down without a break, although no finding is the same. */
 const hasSameLosses = (broken: BrokenIncident, outage: Outage): boolean =>
-  isAsUrgent(broken, outage) &&
+  isUrgentEnoughFor(broken, outage) &&
   broken.incident.losses.some((loss) => isLostInstance(loss) && outage.lost.has(loss.name));
 
 /** Includes the triggers that have just ended. */

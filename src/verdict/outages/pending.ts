@@ -9,7 +9,10 @@ import type { Candidate } from './match.ts';
 import type { Timers } from './outage.ts';
 import { awaitsProbe, indexDelays, leaderOf, listUnconfirmedTriggers } from './triggers.ts';
 
-/** The triggers that no outage reports yet, as one update sees them. No method changes anything. */
+/**
+ * The triggers that no outage reports yet, as one update sees them. No method changes anything. The methods read the
+ * current `newTriggers` of the candidates, so a trigger is no longer pending once `fire` has removed it there.
+ */
 export class PendingTriggers {
   /** For the next update. */
   readonly timers: Timers;
@@ -37,7 +40,7 @@ export class PendingTriggers {
   #listTimers(): Timers {
     const { nowMs } = this.#input;
     const timers = new Map<string, number>();
-    // A fault that has already waited for its check counts from the last update of that wait.
+    // Each update restarts the timer of a fault that still waits for its check, so that the last scrape of that wait counts.
     for (const { sinceMs, thing } of this.#unconfirmed)
       if (nowMs - sinceMs >= timing.outage.minCheckDelay) timers.set(thing, nowMs);
     for (const trigger of this.#candidates.flatMap(({ newTriggers }) => newTriggers))
@@ -100,7 +103,7 @@ export class PendingTriggers {
   }
 
   #listWaitingForBoot(): readonly DatedFinding[] {
-    return this.#candidates.filter(({ isWaiting }) => isWaiting).flatMap(({ incident }) => incident.findings);
+    return this.#candidates.filter(({ isInBootQueue }) => isInBootQueue).flatMap(({ incident }) => incident.findings);
   }
 
   #areProbesStarting(): boolean {

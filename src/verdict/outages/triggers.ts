@@ -23,10 +23,10 @@ export interface BrokenIncident {
   readonly isGroupCritical: boolean;
   /** Major triggers first, and then causes before effects. */
   readonly triggers: readonly DatedFinding[];
-  /** No outage begins: a user may have stopped the instances, which have their own alerts, or they are waiting. */
-  readonly isStop: boolean;
+  /** A user may have stopped the instances, which have their own alerts, or they are in the boot queue. */
+  readonly beginsNoOutage: boolean;
   /** The server is about to start the instances, so nothing notifies. */
-  readonly isWaiting: boolean;
+  readonly isInBootQueue: boolean;
 }
 
 export const isFailedServer = (finding: DatedFinding): boolean => isAbsence(finding) && isOutage(finding);
@@ -75,11 +75,11 @@ export function listBrokenIncidents({ groups, incidents }: Verdict, queue: BootQ
     const entry = groupsByFinding.get(incident.cause);
     if (!entry) continue;
     const triggers = listTriggers(incident);
-    const isWaiting = incident.causes.every((cause) => queue.get(cause) === 'waiting');
+    const isInBootQueue = incident.causes.every((cause) => queue.get(cause) === 'waiting');
     const mayBeRequested = (cause: DatedFinding) =>
       cause.mayBeRequested && !cause.work && queue.get(cause) !== 'overdue';
-    const isStop = isWaiting || (incident.causes.every(mayBeRequested) && !triggers.some(isMajor));
-    brokenIncidents.push({ ...entry, incident, triggers, isStop, isWaiting });
+    const beginsNoOutage = isInBootQueue || (incident.causes.every(mayBeRequested) && !triggers.some(isMajor));
+    brokenIncidents.push({ ...entry, incident, triggers, beginsNoOutage, isInBootQueue });
   }
   return brokenIncidents;
 }
