@@ -20,12 +20,14 @@ interface Outage {
   readonly repair: number;
   /** What happens in that minute instead of the repair. */
   readonly instead?: ((demo: WatchedDemo) => void) | undefined;
+  /** The minutes that are recorded after that one. */
+  readonly minutesAfter?: number;
   /** The minutes in which rackwatch does not run. */
   readonly isDown?: (minute: number) => boolean;
 }
 
 /** Returns a scrape for each minute, and the outage as History has it. */
-async function record({ instead, isDown, repair, start, zone }: Outage) {
+async function record({ instead, isDown, minutesAfter = 2, repair, start, zone }: Outage) {
   vi.stubEnv('TZ', zone);
   onTestFinished(() => void vi.unstubAllEnvs());
   const demo = await watchDemo({ only: ['lxd'], minAge: '15s', writesStateFile: true });
@@ -34,7 +36,7 @@ async function record({ instead, isDown, repair, start, zone }: Outage) {
   try {
     vi.setSystemTime(new Date(start));
     await demo.restart();
-    for (let minute = 0; minute <= repair + 2; minute++) {
+    for (let minute = 0; minute <= repair + minutesAfter; minute++) {
       if (minute === 1) stop?.act(demo.state);
       if (minute === repair) instead ? instead(demo) : restart?.act(demo.state);
       await passTimeTo(Date.parse(start) + 60_000 * minute);
@@ -167,11 +169,11 @@ export function testMessageTimes(lab: AlertLab): void {
       /^Planned work: .*mail.*\n.* Planned work until 2026-12-19 00:43 \+0100$/,
     ],
   ])('after %s, the closing message has that reason, and the rules of 0.7.0 fall silent', async (_, instead, text) => {
-    const { scrapes } = await record({ ...evening, instead });
-    for (const alertname of ['InstanceDown', 'Outage']) expect(await closingOf(scrapes, alertname)).toMatch(text);
-    const later = [...scrapes, ...Array<string>(3).fill(scrapes.at(-1) ?? '')];
+    const { scrapes } = await record({ ...evening, instead, minutesAfter: 5 });
     for (const alertname of ['InstanceDown', 'Outage'])
-      expect(await annotate(lab, later, pathOf('0985e58', 'shipped-rules'), alertname)).toEqual({});
+      expect(await closingOf(scrapes.slice(0, -3), alertname)).toMatch(text);
+    for (const alertname of ['InstanceDown', 'Outage'])
+      expect(await annotate(lab, scrapes, pathOf('0985e58', 'shipped-rules'), alertname)).toEqual({});
   });
 
   test.each(['InstanceDown', 'Outage'])('%s is only resolved if Prometheus has run until the repair', async (name) => {
