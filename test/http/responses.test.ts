@@ -52,7 +52,6 @@ test('a verdict has the released fields under their released names, and no other
     dependsOn: ['server.langara'],
     cause: { check: 'MemberOffline', thing: 'server.langara' },
     acceptedUntilMs: 4,
-    awaitsFirstRead: false,
     isUnconfirmed: true,
   } as const;
   const finding: DatedFinding = {
@@ -61,9 +60,10 @@ test('a verdict has the released fields under their released names, and no other
     plural: 'OSDs are down',
     possibleCauses: ['a'],
     isOutOfService: true,
+    awaitsFirstRead: false,
   };
   expect(asJson(toVerdictResponse(withInternalFields(verdictWith(finding))))).toStrictEqual(
-    verdictWith({ ...common, many: 'OSDs are down', lost: ['a'], isAbsent: true }),
+    verdictWith({ ...common, many: 'OSDs are down', lost: ['a'], isAbsent: true, isPending: false }),
   );
 });
 
