@@ -21,7 +21,7 @@ import { Scraper, SELF_SOURCE } from './telemetry/scraper.ts';
 import type { ProcessErrors } from './telemetry/self-metrics.ts';
 import { Evaluator } from './verdict/evaluator.ts';
 import type { Verdict } from './verdict/incidents/verdict.ts';
-import { assessmentSettingsOf } from './verdict/settings.ts';
+import { evaluatorSettingsOf } from './verdict/settings.ts';
 import { UpdateSchedule } from './verdict/update-schedule.ts';
 
 export interface AppOptions extends ReloadOptions {
@@ -72,7 +72,7 @@ export class App {
     );
     this.#reloader = new Reloader(options, this.#clock, (config) => this.#apply(config));
     const { writesStateFile = false, log } = options;
-    const settings = assessmentSettingsOf(options.config, options, this.delivery);
+    const settings = evaluatorSettingsOf(options.config, options, this.delivery);
     this.#evaluator = new Evaluator(settings, { log, writesStateFile, clock: this.#clock });
     this.#pool = this.#openPool(options.config);
     this.#updates = new UpdateSchedule(this.#clock, () => this.#update());
@@ -252,7 +252,7 @@ export class App {
     for (const key of keysOfStart)
       if (config[key] !== this.#config[key]) this.log.warn(`the new ${key} takes effect at the next start`);
     this.#config = config;
-    this.#evaluator.configure(assessmentSettingsOf(config, this.#options, this.delivery));
+    this.#evaluator.configure(evaluatorSettingsOf(config, this.#options, this.delivery));
     this.log.level = config.log.level;
     this.#oldPoolsClosed = Promise.all([this.#oldPoolsClosed, oldPool.retire(this.#pool)]);
     return this.#oldPoolsClosed;

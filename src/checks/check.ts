@@ -24,7 +24,7 @@ export interface WatchedTarget {
   readonly target: string;
   readonly profile: SourceProfile;
   /** True until the first read has ended or timed out, and while `isOutdated` is true. */
-  readonly awaitsFirstRead: boolean;
+  readonly lacksRecentRead: boolean;
   /** True if the target was not asked within `stale_after`. */
   readonly isOutdated?: boolean;
   readonly up: boolean;
@@ -67,8 +67,8 @@ export interface WatchedTarget {
   readonly cycleSeconds?: number | undefined;
 }
 
-export const awaitsFirstRead = ({ isOutdated, awaitsFirstRead }: WatchedTarget): boolean =>
-  awaitsFirstRead && !isOutdated;
+export const awaitsFirstRead = ({ isOutdated, lacksRecentRead }: WatchedTarget): boolean =>
+  lacksRecentRead && !isOutdated;
 
 export interface CheckInput {
   readonly facts: FactsView;

@@ -24,7 +24,7 @@ export const durationMsOf = (duration: string): number =>
   );
 
 /** The reverse of `durationMsOf`, rounded up to seconds: `2m30s`. */
-export function formatDuration(ms: number): string {
+export function prometheusDuration(ms: number): string {
   const minutes = Math.floor(ms / MINUTE_MS);
   const parts = { h: Math.floor(minutes / 60), m: minutes % 60, s: Math.ceil((ms % MINUTE_MS) / 1000) };
   return Object.entries(parts)

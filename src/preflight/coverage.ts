@@ -139,7 +139,7 @@ function listUnread({ failed, keptAgesMs, partial, refused, shortLists, source }
 }
 
 function judgeTarget(watched: WatchedTarget): readonly Outcome[] {
-  const { awaitsFirstRead, source, target, up } = watched;
+  const { lacksRecentRead, source, target, up } = watched;
   const name = target === source || target === 'cluster' ? source : `${source} ${target}`;
   if (watched.starvedAgeSeconds !== undefined) {
     const text = `rackwatch is short of CPU time, and has not read ${name}`;
@@ -147,8 +147,8 @@ function judgeTarget(watched: WatchedTarget): readonly Outcome[] {
     return [unknown({ check: 'RackwatchOverloaded', thing, text, remedy: 'raise its CPU limit' })];
   }
   const remedy = 'wait until rackwatch reads it; rackwatch doctor shows the error';
-  if (!up || awaitsFirstRead) {
-    const text = `${name} ${awaitsFirstRead ? 'has not been read yet' : 'does not answer'}`;
+  if (!up || lacksRecentRead) {
+    const text = `${name} ${lacksRecentRead ? 'has not been read yet' : 'does not answer'}`;
     return [unknown({ check: 'TargetSilent', thing: thingId('target', source, target), text, remedy })];
   }
   return [...new Set(listUnread(watched))].map((collector) =>

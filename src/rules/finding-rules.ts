@@ -5,7 +5,7 @@ import { absenceMatcher } from '../checks/members/absence.ts';
 import { endedAlertsOf, heldAlertsOf, mergedAlerts, onProcess, perFile, RANK, recorded } from '../checks/recordings.ts';
 import { cluster, promql, type Recording, type Template, type Text } from '../checks/template.ts';
 import { speakers } from '../checks/watching/outage.ts';
-import { formatDuration } from '../engine/units.ts';
+import { prometheusDuration } from '../engine/units.ts';
 import { timing } from '../model/timing.ts';
 
 /* The rules that carry `rackwatch_alert` to the alerts. They judge nothing. See "How an alert is decided" in alerts/README.md. */
@@ -72,7 +72,7 @@ const held = perFile((file) => {
     name,
     promql`
       label_replace(${current}, "alertname", "$1", "alert", "(.*)")
-      or (${name} and ${onProcess} last_over_time(${RANK}[${formatDuration(timing.rules.keepDuringRestart)}]) or ${name} and ${onAlert} ALERTS{alertstate="firing"})
+      or (${name} and ${onProcess} last_over_time(${RANK}[${prometheusDuration(timing.rules.keepDuringRestart)}]) or ${name} and ${onAlert} ALERTS{alertstate="firing"})
       and ${onProcess} up unless ${onProcess} ${RANK} > 0 unless on (${cluster}, sources) ${RANK} > 0
     `,
     [
@@ -103,7 +103,7 @@ const closing = perFile((file) => {
 });
 
 const lastIfClosing = (series: Text) =>
-  promql`last_over_time(${series}[${formatDuration(timing.rules.closing)}]) and ${onAlert} ${closing} == 1`;
+  promql`last_over_time(${series}[${prometheusDuration(timing.rules.closing)}]) and ${onAlert} ${closing} == 1`;
 
 const CARRIER_LABELS = 'alert, rule_file, sources, explained_by, away';
 

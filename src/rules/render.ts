@@ -7,7 +7,7 @@ import { heldAcceptances } from '../checks/recordings.ts';
 import type { Limits } from '../checks/template.ts';
 import { type Recording, type RenderContext, render } from '../checks/template.ts';
 import { explainedAlerts } from '../checks/watching/outage.ts';
-import { formatDuration } from '../engine/units.ts';
+import { prometheusDuration } from '../engine/units.ts';
 import { timing } from '../model/timing.ts';
 import { type AnnotationSettings, renderAnnotations } from './annotations.ts';
 import { alertFiles, type RecordingFile } from './files.ts';
@@ -99,7 +99,7 @@ function renderAlert(fault: FaultDefinition, settings: RuleSettings, fileContext
     comment = [],
     component,
     keepFiringFor = [
-      formatDuration(hasFindings(fault) ? timing.rules.keepFindingFiring : timing.rules.keepPromqlFiring),
+      prometheusDuration(hasFindings(fault) ? timing.rules.keepFindingFiring : timing.rules.keepPromqlFiring),
       undefined,
     ],
     labels,

@@ -18,7 +18,7 @@ export interface EvaluatorSettings extends InputSettings {
   readonly digests: Readonly<Record<string, string>>;
 }
 
-export function assessmentSettingsOf(
+export function evaluatorSettingsOf(
   config: Config,
   available: Pick<ReloadOptions, 'sources' | 'insights'>,
   delivery: NonNullable<InputSettings['delivery']> & { readonly isScraped: boolean },

@@ -19,7 +19,7 @@ export const targetsOf = (observed: ObservedCluster): WatchedTarget[] =>
     all.map(({ target = source, up = true }) => ({
       ...silent({ source, target, up, maxAgeMs: 180_000, errorCounts: new Map() }),
       up,
-      awaitsFirstRead: false,
+      lacksRecentRead: false,
     })),
   );
 

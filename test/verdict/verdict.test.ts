@@ -164,7 +164,7 @@ describe('the parts of a silent source are unknown, whatever it reported before'
   });
 
   test('before the first answer', () => {
-    const targets = targetsOf(healthy).map((target) => ({ ...target, up: false, awaitsFirstRead: true }));
+    const targets = targetsOf(healthy).map((target) => ({ ...target, up: false, lacksRecentRead: true }));
     const verdict = verdictOf({}, { targets });
     expect(verdict.parts.filter(({ state }) => state === 'ok')).toEqual([]);
     expect(verdict.sentence).toMatch(/has not been read yet/);

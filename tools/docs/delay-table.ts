@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
-import { DAY_MS, formatDuration } from '../../src/engine/units.ts';
+import { DAY_MS, prometheusDuration } from '../../src/engine/units.ts';
 import { timing } from '../../src/model/timing.ts';
 import { root } from './generated-files.ts';
 
 function describeDelay(ms: number): string {
   if (ms % DAY_MS === 0) return `${ms / DAY_MS}d`;
-  return ms % 1000 === 0 ? formatDuration(ms) : `${ms / 1000}s`;
+  return ms % 1000 === 0 ? prometheusDuration(ms) : `${ms / 1000}s`;
 }
 
 /** Replaces the rows of the table of delays. Their texts are the comments in src/model/timing.ts, in the same order. */

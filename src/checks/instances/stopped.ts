@@ -183,10 +183,10 @@ function describeLastUnit(
   const isInDoubt = ({ id }: Thing) =>
     !previousFindings.some(({ isUnconfirmed, thing }) => thing === id && !isUnconfirmed);
   const routers = instancesOfRouters(facts);
-  const mayRoute = ({ awaitsFirstRead, source, target, timeout, up }: WatchedTarget) =>
+  const mayRoute = ({ lacksRecentRead, source, target, timeout, up }: WatchedTarget) =>
     source === frrFacts.source &&
     (up ||
-      awaitsFirstRead ||
+      lacksRecentRead ||
       (timeout && !isInstance(routers.get(target)) && isInDoubt(thingOf('target', source, target))));
   if ([...routers.values()].some(isInstance) && !targets.some(mayRoute))
     return { brief: 'no router is left', affectsAll: true, cuts: 'routers' };

@@ -27,7 +27,7 @@ const evacuatedMemberUnreachable = defineFault({
     part: 'members',
     // Until its read times out, the member would seem to run, and no longer explain the links that it took down.
     lacksInput: awaitedIf(({ member }, context) =>
-      targetsOf(context, lxdFacts).some(({ awaitsFirstRead, target }) => awaitsFirstRead && target === member),
+      targetsOf(context, lxdFacts).some(({ lacksRecentRead, target }) => lacksRecentRead && target === member),
     ),
     find: findMemberFaults,
   },

@@ -34,7 +34,7 @@ export const clusterCertificateChanged = defineFault({
   check: {
     part: 'watching',
     find: findNewCertificate,
-    lacksInput: awaitedIf((_previous, { targets }) => targets.some(({ awaitsFirstRead }) => awaitsFirstRead)),
+    lacksInput: awaitedIf((_previous, { targets }) => targets.some(({ lacksRecentRead }) => lacksRecentRead)),
   },
   alert: {
     file: 'rackwatch',

@@ -1,4 +1,4 @@
-import { formatDuration, MINUTE_MS } from '../../engine/units.ts';
+import { MINUTE_MS, prometheusDuration } from '../../engine/units.ts';
 import { timing } from '../../model/timing.ts';
 import { defineFault } from '../definition.ts';
 import { onProcess, perFile, RANK, recorded } from '../recordings.ts';
@@ -22,7 +22,7 @@ const speaker = recorded(
     ${best} and ${SPEAKER}
     or on (${cluster}, sources) topk by (${cluster}, sources) (1, ${best})
     or on (${cluster}, sources) (${SPEAKER} unless ${onProcess} ${RANK} > 0)
-    and on (${cluster}, job) (${RANK} == 0 or last_over_time(up[${formatDuration(timing.rules.keepDuringRestart)}]) unless ${onProcess} rackwatch_build_info)
+    and on (${cluster}, job) (${RANK} == 0 or last_over_time(up[${prometheusDuration(timing.rules.keepDuringRestart)}]) unless ${onProcess} rackwatch_build_info)
   `,
   ['The one replica that reports outages. It keeps that task until another one is better, also while it is absent.'],
 );

@@ -15,7 +15,7 @@ const isStarved = ({ starvedAgeSeconds }: WatchedTarget): boolean => starvedAgeS
 
 /** For the `possibleCauses` of a read that has failed, or has not ended yet. */
 export const overloadOf = (target: WatchedTarget): readonly string[] =>
-  isStarved(target) || target.awaitsFirstRead ? [cpu.id] : [];
+  isStarved(target) || target.lacksRecentRead ? [cpu.id] : [];
 
 function findOverload({ targets }: CheckInput): readonly Fault[] {
   const starved = targets.filter(isStarved);

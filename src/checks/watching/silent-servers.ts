@@ -33,7 +33,7 @@ export function findSilentServers(input: CheckInput): SilentServers | undefined 
   const { facts, targets } = input;
   const ofLxd = lxdTargetsOf(input);
   const cluster = ofLxd.find(({ target }) => target === 'cluster');
-  if (!cluster || cluster.awaitsFirstRead || ofLxd.some(isAlive)) return undefined;
+  if (!cluster || cluster.lacksRecentRead || ofLxd.some(isAlive)) return undefined;
   const probes = listProbes(input);
   const isServing = probes.some(
     ({ failure, instances, owner, publication }) => !failure && (owner || publication || instances.length > 0),
@@ -43,8 +43,8 @@ export function findSilentServers(input: CheckInput): SilentServers | undefined 
   const names = rememberedMembers(input);
   const areOff = names.length > 0 && names.every((name) => powerByMember(facts).get(name) === false);
   const daemons = targets.filter(
-    ({ awaitsFirstRead, source, target }) =>
-      ['ceph', 'ovn', 'frr'].includes(source) || (source === 'node' && !awaitsFirstRead && names.includes(target)),
+    ({ lacksRecentRead, source, target }) =>
+      ['ceph', 'ovn', 'frr'].includes(source) || (source === 'node' && !lacksRecentRead && names.includes(target)),
   );
   const answers = ({ hasAnswered, source, up }: WatchedTarget) =>
     hasAnswered || (up && !(source === 'ceph' && areMonitorsSilent(input)));

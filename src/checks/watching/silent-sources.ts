@@ -36,7 +36,7 @@ const silentTargets = findingsOfChecks(
 const ifAllAreSilent: SelectFindings = (findings, input) => {
   const targets = input.targets.filter(({ source }) => ['lxd', 'incus', 'ceph', 'ovn', 'frr'].includes(source));
   const mayAnswer = targets.some(
-    ({ awaitsFirstRead, source, up }) => awaitsFirstRead || (up && !(source === 'ceph' && areMonitorsSilent(input))),
+    ({ lacksRecentRead, source, up }) => lacksRecentRead || (up && !(source === 'ceph' && areMonitorsSilent(input))),
   );
   return mayAnswer || new Set(targets.map(({ source }) => source)).size < 2 ? [] : silentTargets(findings, input);
 };
@@ -200,7 +200,7 @@ const frrAllRoutersSilent = defineFault({
     reports: findingsOfChecks('FrrRouterSilent'),
     isAboutReach: true,
     firesFor: (findings, { targets }) =>
-      targets.some(({ awaitsFirstRead, source, up }) => source === 'frr' && (up || awaitsFirstRead))
+      targets.some(({ lacksRecentRead, source, up }) => source === 'frr' && (up || lacksRecentRead))
         ? []
         : findings.filter(({ check }) => check === 'FrrRouterSilent'),
     summary: 'No router responds',

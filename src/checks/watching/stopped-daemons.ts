@@ -29,11 +29,11 @@ export function adviseOnMember(input: Pick<CheckInput, 'targets'>, member: strin
 
 /** What the members' own addresses reveal while the list of members can't be read. */
 export function explainSilentCluster(cluster: WatchedTarget, input: CheckInput): Partial<Fault> {
-  if (cluster.awaitsFirstRead || isAlive(cluster)) return {};
+  if (cluster.lacksRecentRead || isAlive(cluster)) return {};
   const names = rememberedMembers(input);
   const asked = names.filter((name) => !forwardedMembers(input).includes(name));
   const members = lxdTargetsOf(input).filter(
-    ({ awaitsFirstRead, target }) => !awaitsFirstRead && asked.includes(target),
+    ({ lacksRecentRead, target }) => !lacksRecentRead && asked.includes(target),
   );
   const refusing = members.filter(refuses);
   // Without a quorum, requests to a running daemon time out too, so a timeout only counts while another daemon answers.

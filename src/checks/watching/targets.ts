@@ -30,7 +30,7 @@ export const toWatchedTarget =
       source,
       target,
       profile,
-      awaitsFirstRead: lastCycle === undefined || isOutdated === true,
+      lacksRecentRead: lastCycle === undefined || isOutdated === true,
       ...(isOutdated && { isOutdated }),
       hasAnswered: snapshot !== undefined && profile.hasAnswered?.(snapshot.facts) === true,
       up: up && snapshot !== undefined,

@@ -45,10 +45,10 @@ export function describeTlsError(watched: WatchedTarget): string | undefined {
 }
 
 function describeProblem(watched: WatchedTarget, name: string): string {
-  const { isOutdated, awaitsFirstRead, profile, target } = watched;
+  const { isOutdated, lacksRecentRead, profile, target } = watched;
   // The target `instances` is a list that the server returns.
   const subject = target === 'instances' ? `the list of instances of ${profile.title}` : name;
-  if (awaitsFirstRead) return `${subject} ${isOutdated ? 'has not been read recently' : 'has not been read yet'}`;
+  if (lacksRecentRead) return `${subject} ${isOutdated ? 'has not been read recently' : 'has not been read yet'}`;
   if (watched.otherServer) return `${subject} cannot be read, because the server runs ${watched.otherServer}`;
   const refusal = describeTlsError(watched) ?? (watched.loginError && 'rejects the login');
   if (refusal) return `${target === 'instances' ? profile.title : name} ${refusal}`;
@@ -65,7 +65,7 @@ function describeUnreachable(
   { dependsOn, possibleCauses }: Causes,
   ofServers: Partial<Fault> | undefined,
 ): readonly NamedFault[] {
-  const { isOutdated, awaitsFirstRead, profile, source, target, timeout, tlsError } = watched;
+  const { isOutdated, lacksRecentRead, profile, source, target, timeout, tlsError } = watched;
   const name = target === 'cluster' || target === source ? profile.title : `${profile.title} ${target}`;
   const thing = thingOf('target', source, target);
   const text = ofServers?.text ?? describeProblem(watched, name);
@@ -74,7 +74,7 @@ function describeUnreachable(
   const common = {
     name,
     text,
-    awaitsFirstRead,
+    awaitsFirstRead: lacksRecentRead,
     possibleCauses: [...possibleCauses, ...overloadOf(watched), ...newCertificateOf(watched)],
     labels,
     ...(timeout && { timeout }),
@@ -96,7 +96,7 @@ function describeUnreachable(
       check: 'TargetSilent',
       labels: { ...labels, absent: source === 'node' ? target : '' },
       part: 'watching',
-      state: awaitsFirstRead && !isOutdated ? 'unknown' : 'degraded',
+      state: lacksRecentRead && !isOutdated ? 'unknown' : 'degraded',
       thing,
       dependsOn: [clusterTargetId, thing.id, ...dependsOn],
     },
@@ -114,7 +114,7 @@ function listUndiscoveredMembers({ targets, undiscovered = [] }: CheckInput): re
   const members: WatchedTarget[] = [];
   for (const { name, source } of undiscovered) {
     const cluster = targets.find((one) => one.source === source && one.target === 'cluster');
-    if (cluster && !cluster.awaitsFirstRead) members.push({ ...cluster, target: name });
+    if (cluster && !cluster.lacksRecentRead) members.push({ ...cluster, target: name });
   }
   return members;
 }

@@ -1,6 +1,6 @@
 import type { FaultDefinition } from '../../checks/definition.ts';
 import type { Limits } from '../../checks/template.ts';
-import { durationMsOf, formatDuration } from '../../engine/units.ts';
+import { durationMsOf, prometheusDuration } from '../../engine/units.ts';
 import { timing } from '../../model/timing.ts';
 
 /* The time from the start of a fault to its alert. `isDue` in src/verdict/alerts/lifecycle.ts decides when `for` begins. */
@@ -13,10 +13,11 @@ import { timing } from '../../model/timing.ts';
 export function describeDelay(fault: FaultDefinition, ruleDelay: string | undefined, limits?: Limits): string {
   const usual = ruleDelay ?? 'none';
   if (!limits) return usual;
-  const plus = (ms: number) => formatDuration(ms + durationMsOf(ruleDelay ?? ''));
+  const plus = (ms: number) => prometheusDuration(ms + durationMsOf(ruleDelay ?? ''));
   const fixedMs = fixedWaitMsOf(fault, limits);
-  if (fixedMs > 0 && !ruleDelay) return `${formatDuration(fixedMs)} in rackwatch`;
-  if (fixedMs > 0) return `${plus(fixedMs)} (${formatDuration(fixedMs)} in rackwatch, then ${ruleDelay} in the rule)`;
+  if (fixedMs > 0 && !ruleDelay) return `${prometheusDuration(fixedMs)} in rackwatch`;
+  if (fixedMs > 0)
+    return `${plus(fixedMs)} (${prometheusDuration(fixedMs)} in rackwatch, then ${ruleDelay} in the rule)`;
   if (fault.name === 'InstanceDown' && !limits.delayOf(fault.name))
     return `${usual}, or ${plus(timing.instance.shortStop)} if the stop may have been requested`;
   const extraMs =

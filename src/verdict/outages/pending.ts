@@ -108,7 +108,7 @@ export class PendingTriggers {
 
   #areProbesStarting(): boolean {
     return this.#input.targets.some(
-      ({ awaitsFirstRead, isBeingRead, source }) => source === 'probes' && awaitsFirstRead && isBeingRead,
+      ({ lacksRecentRead, isBeingRead, source }) => source === 'probes' && lacksRecentRead && isBeingRead,
     );
   }
 }

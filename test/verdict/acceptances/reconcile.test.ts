@@ -14,11 +14,11 @@ const fault = (thing: string, more: Partial<DatedFinding> = {}): DatedFinding =>
 const renamed = (thing: string, more: Partial<DatedFinding> = {}) => fault(thing, { formerId: former, ...more });
 
 const target = (name: string, more: Partial<WatchedTarget> = {}): WatchedTarget => ({
-  ...{ source: 'box', target: name, profile: fakeProfile, up: true, awaitsFirstRead: false, failed: [], partial: [] },
+  ...{ source: 'box', target: name, profile: fakeProfile, up: true, lacksRecentRead: false, failed: [], partial: [] },
   ...{ timedOut: [], refused: [], denied: [], ageSeconds: 0, maxAgeMs: 180_000, watchedMs: 0 },
   ...more,
 });
-const pending = { up: false, awaitsFirstRead: true };
+const pending = { up: false, lacksRecentRead: true };
 
 /** Returns a function that evaluates findings like a scrape, and returns the accepted things. */
 function stored(...acceptances: readonly Omit<Acceptance, 'untilMs'>[]) {

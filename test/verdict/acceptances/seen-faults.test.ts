@@ -11,9 +11,9 @@ const [MINUTE_MS, HOUR_MS] = [60_000, 3_600_000];
 
 function serve(file = temporaryFile('state.json')) {
   const seen = new SeenFaults(pino({ level: 'silent' }));
-  const update = (nowMs: number, things: readonly string[], awaitsFirstRead = false) => {
+  const update = (nowMs: number, things: readonly string[], lacksRecentRead = false) => {
     const findings = things.map((thing) => findingAbout('Hot', thing, { state: 'broken' }));
-    seen.update(file, { findings, nowMs, targets: [{ awaitsFirstRead } as WatchedTarget] }, ['box']);
+    seen.update(file, { findings, nowMs, targets: [{ lacksRecentRead } as WatchedTarget] }, ['box']);
     return readSeenFaults(file, nowMs);
   };
   return { file, seen, update };

@@ -129,7 +129,7 @@ export class SeenFaults {
       .map((fault) => (fault.endedMs === undefined ? { ...fault, endedMs: nowMs } : fault));
     this.#faults = [...current, ...ended].slice(0, MAX_FAULTS);
     // Checks combine several sources, so one that has not been read can hide faults of all.
-    const isComplete = current.length <= MAX_FAULTS && !targets.some(({ awaitsFirstRead }) => awaitsFirstRead);
+    const isComplete = current.length <= MAX_FAULTS && !targets.some(({ lacksRecentRead }) => lacksRecentRead);
     const content = { completeSources: isComplete ? [...sources] : [], faults: [...this.#faults], scopes };
     this.#file.update(stateFile, { atMs: nowMs, process: this.#process, ...content });
   }
