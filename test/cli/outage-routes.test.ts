@@ -1,11 +1,21 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
+import { ADDITIONS_FILE } from '../../src/cli/configure/additions.ts';
 import { checkOutageRoutes } from '../../src/cli/upgrade-check/check-outage-routes.ts';
 import { deliver } from '../alerts/messages/alertmanager.ts';
 import { readShipped } from '../alerts/shipped.ts';
 import { createFolder, receiversOf } from './configure/folder.ts';
 import { runCommand } from './run-command.ts';
+
+/** Merges the file of `configure --for existing`, as its first lines say. */
+async function withAdditions(config: { route: { routes: object[]; [key: string]: unknown }; receivers: object[] }) {
+  const { file, read } = createFolder({ links: { rackwatch: 'http://10.0.0.5:9947', cluster: 'lxd' } });
+  await runCommand('configure', '--config', file, '--for', 'existing');
+  const { receivers, route } = parse(read(`alerts/${ADDITIONS_FILE}`));
+  const routes = [...route.routes, ...config.route.routes];
+  return { route: { ...config.route, routes }, receivers: [...config.receivers, ...receivers] };
+}
 
 test('the shipped routes need no change', () => {
   expect(checkOutageRoutes(readShipped('alertmanager.yml'), 'rack1')).toEqual([]);
@@ -29,7 +39,7 @@ test('each receiver that would have got one of its alerts gets the outage, once'
   expect(checkOutageRoutes(config, 'lxd')).toEqual([]);
 });
 
-test('the printed lines are all that edited routes of 0.6.0 need, and take nothing from a team', () => {
+test('the printed lines and the additions are all that edited routes of 0.6.0 need', async () => {
   const config = parse(
     readFileSync(new URL('../released/31d271f/etc/prometheus/alertmanager.yml', import.meta.url), 'utf8'),
   );
@@ -39,12 +49,30 @@ test('the printed lines are all that edited routes of 0.6.0 need, and take nothi
   const changes = checkOutageRoutes(stringify(config), 'lxd');
   expect(changes.length).toBeGreaterThan(1);
   for (const { location, suggestedLines } of changes) {
-    const added = parse(suggestedLines.join('\n'));
     const [, receiver] = /route to (\S+):/.exec(location) ?? [];
+    if (!receiver) continue;
+    const added = parse(suggestedLines.join('\n'));
     for (const route of routes) if (route.receiver === receiver) route.routes = [...added, ...(route.routes ?? [])];
   }
+  expect(checkOutageRoutes(stringify(await withAdditions(config)), 'lxd')).toEqual([]);
+});
+
+test.each([
+  ['one receiver', []],
+  ['a receiver for critical alerts', [{ matchers: ['severity="critical"'], receiver: 'pager' }]],
+])('routes with %s must drop Watchdog and explained alerts', async (_, routes) => {
+  const receivers = ['mail', 'pager'].map((name) => ({ name, webhook_configs: [{}] }));
+  const config = { route: { receiver: 'mail', group_by: ['...'], routes }, receivers };
+  expect(checkOutageRoutes(stringify(config), 'lxd')).toMatchObject([
+    { reason: expect.stringMatching(/Watchdog.* to mail$/), suggestedLines: [expect.stringContaining(ADDITIONS_FILE)] },
+    { reason: expect.stringMatching(/again as each of its alerts, to .*mail/) },
+  ]);
+  expect(checkOutageRoutes(stringify(await withAdditions(config)), 'lxd')).toEqual([]);
+});
+
+test('a heartbeat may get Watchdog', async () => {
+  const config = await withAdditions({ route: { receiver: 'mail', group_by: ['...'], routes: [] }, receivers: [] });
+  config.route.routes.unshift({ matchers: ['alertname="Watchdog"'], receiver: 'heartbeat' });
+  config.receivers.push(...['mail', 'heartbeat'].map((name) => ({ name, webhook_configs: [{}] })));
   expect(checkOutageRoutes(stringify(config), 'lxd')).toEqual([]);
-  const labels = { alertname: 'InstanceDown', severity: 'warning', explained: 'true' };
-  const posts = ['web', 'db'].map((project) => ({ at: 0, labels: { ...labels, project }, isFiring: true }));
-  expect(deliver(posts, 60, config).map(({ receiver }) => receiver)).toEqual(['team']);
 });

@@ -91,7 +91,7 @@ export function testUpgradeCheck(lab: AlertLab): void {
     expect(stdout).toMatch(
       /silence [0-9a-f-]+: alertname="LxdMemberSilent"\n.*\n {2}write: alertname="MemberSilent"\n/,
     );
-    expect(stdout).toContain('equal: [cluster, absent]');
+    expect(stdout).toContain('write: the inhibition rules of alertmanager-additions.yml');
   });
 
   test('finds no changes for the files of this release', async () => {

@@ -1,4 +1,3 @@
-import { absenceMatcher } from '../../checks/members/absence.ts';
 import {
   formatMatcher,
   type InhibitRule,
@@ -7,6 +6,7 @@ import {
   readMatchers,
   type WithMatchers,
 } from '../../protocols/prometheus/matchers.ts';
+import { ADDITIONS_FILE } from '../configure/additions.ts';
 import { extraMatchers, renamedAlerts } from './old-names.ts';
 
 /** A change that this release needs in Prometheus or Alertmanager. */
@@ -40,6 +40,9 @@ export interface Silence {
   }[];
 }
 
+export const mergeAdditions = (entries: string): string =>
+  `the ${entries} of ${ADDITIONS_FILE}, from rackwatch configure --for existing`;
+
 const RENAMED_REASON = 'the alert was renamed';
 
 export const checkAlertmanager = (config: AlertmanagerConfig, silences: readonly Silence[]): readonly Change[] => [
@@ -70,11 +73,7 @@ function checkAbsentLabel(rules: readonly InhibitRule[]): readonly Change[] {
       location: 'alertmanager.yml: inhibit_rules',
       reason:
         'no inhibition rule compares the label absent, so a failed member also sends notifications about its power and its gateways',
-      suggestedLines: [
-        `- source_matchers: [${absenceMatcher}]`,
-        '  target_matchers: [alertname=~"BmcPoweredOff|OvnGatewayNotPreferred"]',
-        '  equal: [cluster, absent]',
-      ],
+      suggestedLines: [mergeAdditions('inhibition rules')],
     },
   ];
 }
