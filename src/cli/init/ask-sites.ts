@@ -1,3 +1,4 @@
+import { isIP } from 'node:net';
 import { enumerate } from '../../checks/finding.ts';
 import { withoutDefaultProject } from '../../checks/lone-project.ts';
 import { bracketIPv6, stripBrackets } from '../../engine/brackets.ts';
@@ -63,7 +64,9 @@ export async function trySites(
     const trial = await chooseScheme(site, search);
     const route = (await confirmGuess(trial, prompt)) ?? trial.route;
     const name = nameOf(site.find(({ protocol }) => protocol === route.url.protocol) ?? route.url);
-    print(...describeResult(name, route, route === trial.route ? trial.guesses : []).map(printable));
+    print(
+      ...describeResult(name, route === trial.route ? trial : { route, isProven: false, guesses: [] }).map(printable),
+    );
     names.add(name);
     entries.push(route.address ? { url: route.url.href, name, address: route.address } : route.url.href);
   }
@@ -122,13 +125,17 @@ const MAX_GUESSES = 3;
 const describeGuess = (guess: Route): string =>
   `${ownersOf(guess)} (then use the probe { url: "${guess.url.origin}${guess.url.pathname}", address: "${guess.address}" })`;
 
-function describeResult(name: string, route: Route, guesses: readonly Route[]): readonly string[] {
+function describeResult(name: string, { guesses, isProven, route }: SiteTrial): readonly string[] {
   const { address, instances, result } = route;
   const { failure, status } = result;
   const lines = [failure ? `! ${name} ${failure.reason}.` : `✓ ${name} returns ${status}.`];
   if (address)
     lines.push(
       `It is served by ${ownersOf(route)}. The probe goes straight to ${placeOf(route)}, so it does not test DNS or your router.`,
+    );
+  else if (instances.length > 0 && !isProven && status !== undefined && !isIP(stripBrackets(route.url.hostname)))
+    lines.push(
+      `The answer is from ${ownersOf(route)}, which answers every host name alike. Check the spelling, or the probe may only test its default site.`,
     );
   else if (instances.length > 0) lines.push(`It is served by ${ownersOf(route)}.`);
   else if (guesses.length > 0)

@@ -159,6 +159,12 @@ describe('a bare host name', () => {
     expect(output).toContain('! shpo.example.net has no address in DNS.');
   });
 
+  test('that only a wildcard record leads to a default site gets a warning', async () => {
+    const surroundings = await internet({ [`${SERVER}:80`]: [page('Welcome')] }, SERVER);
+    const { output } = await runInit({ ...access, site: [SITE] }, surroundings);
+    expect(output).toContain('The answer is from gitea, which answers every host name alike');
+  });
+
   test('needs no address if DNS has that of the server', async () => {
     const surroundings = await internet({ [`${SERVER}:443`]: [shop, own] }, SERVER);
     const { config, output } = await runInit({ ...access, site: [SITE] }, surroundings);
