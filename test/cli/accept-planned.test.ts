@@ -73,3 +73,13 @@ test('invalid, newer, distant and expired lines mute nothing, and the file stays
   expect([planned(), planned()]).toEqual([['server.a'], ['server.a']]);
   expect(readFileSync(`${stateFile}.planned`, 'utf8').trim().split('\n')).toHaveLength(2);
 });
+
+test('a file with too many announcements is refused, and silences nothing', async () => {
+  const { accept, planned, stateFile } = install();
+  const line = (index: number) =>
+    `${JSON.stringify({ version: 1, thing: `instance.p.c${index}`, name: 'c', untilMs: Date.now() + 3_600_000 })}\n`;
+  appendFileSync(`${stateFile}.planned`, Array.from({ length: 10_001 }, (_, index) => line(index)).join(''));
+  expect(planned()).toEqual([]);
+  const { stderr, stdout } = await accept('');
+  expect(stdout + stderr).toContain('.planned has more than the limit of 10000 lines');
+});

@@ -1,6 +1,7 @@
 import type { Logger } from 'pino';
 import * as z from 'zod';
 import { disk } from '../../../archive/disk.ts';
+import { FileLimitError } from '../../../engine/limited-file.ts';
 import { HOUR_MS } from '../../../engine/units.ts';
 import { timing } from '../../../model/timing.ts';
 import { appendLines, compactExpired, parseLines, readIfExists, splitLines } from '../../store/line-file.ts';
@@ -12,6 +13,16 @@ const schema = z.object({ version: z.literal(1), thing: z.string(), name: z.stri
 
 const fileOf = (stateFile: string): string => `${stateFile}.planned`;
 
+/** Each announcement is compared with the findings in every update, and shown on the pages. */
+const MAX_LINES = 10_000;
+
+function readLines(file: string): string {
+  const text = readIfExists(file);
+  if (splitLines(text).length > MAX_LINES)
+    throw new FileLimitError(file, `has more than the limit of ${MAX_LINES} lines`);
+  return text;
+}
+
 const latest = (lines: readonly PlannedWork[]) => new Map(lines.map((line) => [line.thing, line]));
 
 /** A clock that is far behind must not mute anything for months. */
@@ -21,7 +32,7 @@ const inForce = (lines: readonly PlannedWork[], nowMs: number): readonly Planned
   );
 
 export const readPlannedWork = (stateFile: string, nowMs: number): readonly PlannedWork[] =>
-  inForce(parseLines(schema, readIfExists(fileOf(stateFile))), nowMs);
+  inForce(parseLines(schema, readLines(fileOf(stateFile))), nowMs);
 
 /** Replaces the announcement for the same thing. With the end 0, it only ends that one. */
 export const appendPlannedWork = (stateFile: string, { name, thing, untilMs }: PlannedWork): void =>
@@ -55,7 +66,7 @@ export class PlannedWorkStore {
   #refresh(file: string): void {
     const fingerprint = disk.call('fingerprint', file);
     if (fingerprint === this.#fingerprint) return;
-    const text = readIfExists(file);
+    const text = readLines(file);
     this.#lines = parseLines(schema, text);
     this.#fingerprint = fingerprint;
     const invalidCount = splitLines(text).length - this.#lines.length;
