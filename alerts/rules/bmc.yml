@@ -11,12 +11,12 @@ groups:
         expr: group by (cluster, member, psu, id) (max_over_time(bmc_psu_present[6h]) == 1 or last_over_time(ALERTS{alertname="BmcPsuRemoved"}[6h]))
   - name: bmc
     rules:
-      # What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, its series
-      # stay for five minutes, and those of firing alerts until it is back.
+      # What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, the series
+      # of firing alerts stay. The others only outlast one failed scrape, because their `for` would run on without evidence.
       - record: bmc:rackwatch_alert:held
         expr: >-
           label_replace(rackwatch_alert{rule_file="bmc"}, "alertname", "$1", "alert", "(.*)")
-          or (bmc:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or bmc:rackwatch_alert:held and on (cluster, alertname, adapter, battery, controller, device, fault, id, manager, member, module, nic, number, processor, psu, redundancy, sensor, volume) ALERTS{alertstate="firing"})
+          or (bmc:rackwatch_alert:held and on (cluster, job, instance) idelta(up[5m]) == -1 or bmc:rackwatch_alert:held and on (cluster, alertname, adapter, battery, controller, device, fault, id, manager, member, module, nic, number, processor, psu, redundancy, sensor, volume) ALERTS{alertstate="firing"})
           and on (cluster, job, instance) up unless on (cluster, job, instance) rackwatch_replica_rank > 0 unless on (cluster, sources) rackwatch_replica_rank > 0
       # The firing alerts that no replica reports any more, with the reason.
       - record: bmc:rackwatch_alert:ended

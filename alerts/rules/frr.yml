@@ -5,12 +5,12 @@ groups:
   # Routing: BGP with providers and inside the cluster, VRRP, BFD. rackwatch.yml has the alerts about silent routers.
   - name: frr
     rules:
-      # What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, its series
-      # stay for five minutes, and those of firing alerts until it is back.
+      # What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, the series
+      # of firing alerts stay. The others only outlast one failed scrape, because their `for` would run on without evidence.
       - record: frr:rackwatch_alert:held
         expr: >-
           label_replace(rackwatch_alert{rule_file="frr"}, "alertname", "$1", "alert", "(.*)")
-          or (frr:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or frr:rackwatch_alert:held and on (cluster, alertname, address, daemon, interface, peer, router, thing, vrf, vrid) ALERTS{alertstate="firing"})
+          or (frr:rackwatch_alert:held and on (cluster, job, instance) idelta(up[5m]) == -1 or frr:rackwatch_alert:held and on (cluster, alertname, address, daemon, interface, peer, router, thing, vrf, vrid) ALERTS{alertstate="firing"})
           and on (cluster, job, instance) up unless on (cluster, job, instance) rackwatch_replica_rank > 0 unless on (cluster, sources) rackwatch_replica_rank > 0
       # The firing alerts that no replica reports any more, with the reason.
       - record: frr:rackwatch_alert:ended

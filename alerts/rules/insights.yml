@@ -25,12 +25,12 @@ groups:
       # The time zone of rackwatch, also while it is down. See "Times in messages" in alerts/README.md.
       - record: insights:rackwatch_utc_offset_seconds:last
         expr: topk by (cluster) (1, max by (cluster, utc_offset) (rackwatch_utc_offset_seconds)) or on (cluster) insights:rackwatch_utc_offset_seconds:last and on (cluster) up
-      # What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, its series
-      # stay for five minutes, and those of firing alerts until it is back.
+      # What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, the series
+      # of firing alerts stay. The others only outlast one failed scrape, because their `for` would run on without evidence.
       - record: insights:rackwatch_alert:held
         expr: >-
           label_replace(rackwatch_alert{rule_file="insights"} unless (rackwatch_alert{alert=~"RedundancyBelowMinimum|RedundancyExhausted"} and on (cluster, instance) instance:rackwatch_answers:cut_off), "alertname", "$1", "alert", "(.*)")
-          or (insights:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or insights:rackwatch_alert:held and on (cluster, alertname, member, name, nexthop, part, prefix, thing) ALERTS{alertstate="firing"})
+          or (insights:rackwatch_alert:held and on (cluster, job, instance) idelta(up[5m]) == -1 or insights:rackwatch_alert:held and on (cluster, alertname, member, name, nexthop, part, prefix, thing) ALERTS{alertstate="firing"})
           and on (cluster, job, instance) up unless on (cluster, job, instance) rackwatch_replica_rank > 0 unless on (cluster, sources) rackwatch_replica_rank > 0
       # The firing alerts that no replica reports any more, with the reason.
       - record: insights:rackwatch_alert:ended

@@ -10,12 +10,12 @@ groups:
         expr: max_over_time(lxd_instance_agent_up[1d]) == 1 or max_over_time(incus_instance_agent_up[1d]) == 1
   - name: lxd
     rules:
-      # What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, its series
-      # stay for five minutes, and those of firing alerts until it is back.
+      # What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, the series
+      # of firing alerts stay. The others only outlast one failed scrape, because their `for` would run on without evidence.
       - record: lxd:rackwatch_alert:held
         expr: >-
           label_replace(rackwatch_alert{rule_file="lxd"} unless (rackwatch_alert{alert="EvacuatedMemberUnreachable"} and on (cluster, instance) instance:rackwatch_answers:cut_off), "alertname", "$1", "alert", "(.*)")
-          or (lxd:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or lxd:rackwatch_alert:held and on (cluster, alertname, description, device, fingerprint, kind, member, name, network, peer, pool, project, resource, thing, volume, warning) ALERTS{alertstate="firing"})
+          or (lxd:rackwatch_alert:held and on (cluster, job, instance) idelta(up[5m]) == -1 or lxd:rackwatch_alert:held and on (cluster, alertname, description, device, fingerprint, kind, member, name, network, peer, pool, project, resource, thing, volume, warning) ALERTS{alertstate="firing"})
           and on (cluster, job, instance) up unless on (cluster, job, instance) rackwatch_replica_rank > 0 unless on (cluster, sources) rackwatch_replica_rank > 0
       # For the alerts of a second process, which reads neither LXD nor Incus.
       - record: member:rackwatch_alert:away

@@ -5,12 +5,12 @@ groups:
   # OVN: its databases, ovn-northd, gateways, chassis and ports.
   - name: ovn
     rules:
-      # What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, its series
-      # stay for five minutes, and those of firing alerts until it is back.
+      # What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, the series
+      # of firing alerts stay. The others only outlast one failed scrape, because their `for` would run on without evidence.
       - record: ovn:rackwatch_alert:held
         expr: >-
           label_replace(rackwatch_alert{rule_file="ovn"} unless (rackwatch_alert{alert=~"OvnDatabaseServerDown|OvnDatabaseNoQuorum|OvnDatabaseNoLeader"} and on (cluster, instance) instance:rackwatch_answers:cut_off), "alertname", "$1", "alert", "(.*)")
-          or (ovn:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or ovn:rackwatch_alert:held and on (cluster, alertname, backend, db, device, member, name, network, peer, project, protocol, server, thing, vip) ALERTS{alertstate="firing"})
+          or (ovn:rackwatch_alert:held and on (cluster, job, instance) idelta(up[5m]) == -1 or ovn:rackwatch_alert:held and on (cluster, alertname, backend, db, device, member, name, network, peer, project, protocol, server, thing, vip) ALERTS{alertstate="firing"})
           and on (cluster, job, instance) up unless on (cluster, job, instance) rackwatch_replica_rank > 0 unless on (cluster, sources) rackwatch_replica_rank > 0
       # The firing alerts that no replica reports any more, with the reason.
       - record: ovn:rackwatch_alert:ended

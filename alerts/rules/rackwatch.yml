@@ -19,12 +19,12 @@ groups:
           or 0 * group by (cluster, instance, sources) (rackwatch_replica_rank > 0)
       - record: instance:rackwatch_answers:cut_off
         expr: instance:rackwatch_answers:missed > on (cluster, sources) group_left () min by (cluster, sources) (instance:rackwatch_answers:missed)
-      # What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, its series
-      # stay for five minutes, and those of firing alerts until it is back.
+      # What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, the series
+      # of firing alerts stay. The others only outlast one failed scrape, because their `for` would run on without evidence.
       - record: rackwatch:rackwatch_alert:held
         expr: >-
           label_replace(rackwatch_alert{rule_file="rackwatch"} unless (rackwatch_alert{alert=~"AllSourcesSilent|TargetSilent|ClusterSilent|MemberSilent|CephSilent|OvnSilent|OvnVswitchSilent|FrrAllRoutersSilent|FrrRouterSilent|BmcSilent|RackwatchCollectorFailing"} and on (cluster, instance) instance:rackwatch_answers:cut_off), "alertname", "$1", "alert", "(.*)")
-          or (rackwatch:rackwatch_alert:held and on (cluster, job, instance) last_over_time(rackwatch_replica_rank[5m]) or rackwatch:rackwatch_alert:held and on (cluster, alertname, collector, kind, member, name, source, target, thing) ALERTS{alertstate="firing"})
+          or (rackwatch:rackwatch_alert:held and on (cluster, job, instance) idelta(up[5m]) == -1 or rackwatch:rackwatch_alert:held and on (cluster, alertname, collector, kind, member, name, source, target, thing) ALERTS{alertstate="firing"})
           and on (cluster, job, instance) up unless on (cluster, job, instance) rackwatch_replica_rank > 0 unless on (cluster, sources) rackwatch_replica_rank > 0
       # The replicas that reach the most targets. One that is cut off would report a blackout.
       - record: instance:rackwatch_replica_rank:best

@@ -57,6 +57,8 @@ const alertLabels = perFile((file) => {
 
 const onAlert = promql`on (${alertLabels})`;
 
+const firstFailedScrape = `idelta(up[${prometheusDuration(timing.rules.keepDuringRestart)}]) == -1`;
+
 const held = perFile((file) => {
   const name = heldAlertsOf(file);
   const aboutReach = faultsOf(file)
@@ -72,12 +74,12 @@ const held = perFile((file) => {
     name,
     promql`
       label_replace(${current}, "alertname", "$1", "alert", "(.*)")
-      or (${name} and ${onProcess} last_over_time(${RANK}[${prometheusDuration(timing.rules.keepDuringRestart)}]) or ${name} and ${onAlert} ALERTS{alertstate="firing"})
+      or (${name} and ${onProcess} ${firstFailedScrape} or ${name} and ${onAlert} ALERTS{alertstate="firing"})
       and ${onProcess} up unless ${onProcess} ${RANK} > 0 unless on (${cluster}, sources) ${RANK} > 0
     `,
     [
-      'What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, its series',
-      'stay for five minutes, and those of firing alerts until it is back.',
+      'What each process of rackwatch finds. While it is absent, starts or is too old, and no replica takes over, the series',
+      'of firing alerts stay. The others only outlast one failed scrape, because their `for` would run on without evidence.',
     ],
   );
 });

@@ -222,6 +222,11 @@ const stories: readonly Story[] = [
     events: [[0, kill('abydos')], [420, revive('abydos')]],
     mails: [[0, 'critical server.abydos'], [420, 'resolved server.abydos']],
   },
+  {
+    name: 'restarts of rackwatch after a repair do not send an alert that was pending', setup: lxd,
+    events: [[0, stop('infra/mail')], [270, start('infra/mail')], ...absent(275, 320), ...absent(335, 380)],
+    mails: [],
+  },
 ];
 
 export function testStories(select: Selection, all = stories): void {

@@ -27,8 +27,8 @@ const ALWAYS = '99999999999999';
 
 // biome-ignore format: the minutes are aligned. `x`: the alert notifies; `e`: it is explained
 const cases = [
-  ['failed scrapes delay nothing', [replica('a', '9_9_9999999999'),
-    link('a', '1_1_1_________')], '__xxxxxx______'],
+  ['after a minute of failed scrapes, the delay starts again', [replica('a', '9_9_9999999999'),
+    link('a', '1_1_1111111111')], '______xxxxxxxx'],
   ['a long absence and a slow start end nothing', [replica('a', '999________009'),
     link('a', '111__________1')], '__xxxxxxxxxxxx'],
   ['an old value fires nothing', [replica('a', '99____________'),
