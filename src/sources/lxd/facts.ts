@@ -78,7 +78,7 @@ export interface LxdFacts extends LimitFacts, HostDriveFacts, HostNetworkFacts, 
   readonly pastOutages: readonly PastOutageFacts[];
   /** `pastOutages` only contains outages that ended after this time. */
   readonly pastOutagesSince: number;
-  /** From the events that this process has received. Checks use `stopReason` of the instance. */
+  /** From the events that this process has received, or would have received after a request. Checks use `stopReason` of the instance. */
   readonly stops: readonly InstanceStop[];
   readonly instances: readonly InstanceFacts[];
   /** Restarts without a request since rackwatch started, by `PROJECT/NAME`. Without events, all restarts. */

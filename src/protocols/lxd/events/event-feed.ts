@@ -27,8 +27,8 @@ export class EventFeed {
   failure: SourceError | undefined;
   #reconnectLoop: Promise<void> | undefined;
   #firstAttempt: Promise<void> | undefined;
-  /** Whether the server has accepted an event stream of this client before. */
-  #wasAccepted = false;
+  /** Number of event streams that the server has accepted. */
+  #connectionCount = 0;
 
   constructor(options: FeedOptions) {
     this.#options = options;
@@ -39,7 +39,12 @@ export class EventFeed {
    * because a server that is starting rejects all clients until it has read its database.
    */
   get isRefused(): boolean {
-    return !this.#wasAccepted && this.failure !== undefined && refusalCodes.has(this.failure.code);
+    return this.#connectionCount === 0 && this.failure !== undefined && refusalCodes.has(this.failure.code);
+  }
+
+  /** Stays the same for as long as the stream has no gap. Undefined while it is not connected. */
+  get connectionId(): number | undefined {
+    return this.isConnected ? this.#connectionCount : undefined;
   }
 
   /** Connects if necessary; resolves when the first attempt has succeeded or failed. */
@@ -64,9 +69,9 @@ export class EventFeed {
       try {
         const streamEnd = receiveEvents(await connect(signal), onEvent, signal);
         // Errors are ignored, because the next scrape reads the same data again.
-        if (!signal.aborted) void onConnected(signal, this.#wasAccepted).catch(() => undefined);
+        if (!signal.aborted) void onConnected(signal, this.#connectionCount > 0).catch(() => undefined);
         this.isConnected = true;
-        this.#wasAccepted = true;
+        this.#connectionCount++;
         this.failure = undefined;
         onFirstAttempt();
         this.failure = await streamEnd;

@@ -102,6 +102,11 @@ export class InstanceStops {
     return (this.#explainedAt.get(key) ?? -1) >= startedAt || this.#requestsFor(key).some(isStopping);
   }
 
+  /** Whether an operation that can stop the instance has run at or after this time. */
+  hasRequestSince(key: string, at: number): boolean {
+    return this.#requestsFor(key).some(({ endedAt, untilAt }) => (endedAt ?? untilAt) >= at - MAX_DISORDER_MS);
+  }
+
   add(event: LifecycleEvent, instance: InstanceKey, work: Work): void {
     const { action, at } = event;
     const key = keyOf(instance);

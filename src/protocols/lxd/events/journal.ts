@@ -62,6 +62,8 @@ export class Journal {
   readonly maintenanceOperationIds = new Set<string>();
   /** Number of events by action. */
   readonly countsByAction = new Map<string, number>();
+  /** The projects for whose instances the server has sent this identity an event. */
+  readonly projectsWithEvents = new Set<string>();
   readonly members = new Map<string, MemberJournal>();
   /** Latest events of members and instances, newest first. */
   recentEvents: readonly RecentEvent[] = [];
@@ -134,6 +136,7 @@ export class Journal {
     const field = timeFieldByAction[action];
     if (field && member !== undefined) this.#update(member, { [field]: at });
     if (!instance) return;
+    this.projectsWithEvents.add(instance.project);
     const { evacuatedAt = 0, startedAt = 0 } = this.members.get(location) ?? {};
     this.stops.add(event, instance, {
       hasMaintenance: this.maintenanceOperationIds.size > 0,

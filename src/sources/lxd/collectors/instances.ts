@@ -12,6 +12,7 @@ import type { DiskFacts, SnapshotDeadlineFacts } from '../limit-facts.ts';
 import type { AttachmentFacts, CopyFacts } from '../upkeep-facts.ts';
 import { type ClusterCollector, itemTimeoutMs } from './collector.ts';
 import { readInstanceFacts, withLastKnownDevices } from './instance-facts.ts';
+import { recordSilentStops } from './silent-stops.ts';
 import { withStored } from './stored-instances.ts';
 import { listReadOnlyDisks, readAttachments, readCopies } from './upkeep-facts.ts';
 
@@ -98,6 +99,7 @@ export const instances: ClusterCollector = {
       projects?.filter(({ replica_mode: mode }) => mode === 'standby').map(({ name }) => name),
     );
     let isRestricted = await isRestrictedClient(client, server, projects, signal);
+    const { connectionId } = client.events;
     const listedInstances = await client.instances.read(client, {
       signal,
       timeoutMs: itemTimeoutMs(config),
@@ -135,6 +137,7 @@ export const instances: ClusterCollector = {
       }
       await yieldIfNeeded();
     }
+    await recordSilentStops(client, { instances: facts, connectionId, nowMs: clock.now(), signal });
     previousFacts.set(client, new Map(facts.map((instance) => [keyOf(instance), instance])));
     return {
       instances: withStored(facts, memory),
