@@ -150,7 +150,7 @@ export interface Wait {
   readonly afterMs: number;
   /** Age of the data. Only a read that comes after the wait confirms the finding. */
   readonly ageSeconds?: number;
-  /** The state of the finding until then. With `degraded`, the fault is certain, and only the outage is not. */
+  /** The state of the finding until then. With `degraded`, the fault is certain, and only its alert waits. */
   readonly state: 'info' | 'unknown' | 'degraded';
   /** The wait is that for a change. It does not apply if a confirmed fault explains the finding. */
   readonly isForChange?: true;

@@ -12,7 +12,7 @@ export const withoutDefaultProject = (text: string): string => text.replaceAll(/
 /** Shortens the names in the texts of a finding. `details` has the words of the monitored system, and is kept. */
 export function withShortNames(finding: Finding): Finding {
   const short = { ...finding, title: titleOf(finding) };
-  for (const field of ['title', 'text', 'brief', 'plural', 'hint'] as const) {
+  for (const field of ['title', 'text', 'brief', 'plural', 'hint', 'alertHint'] as const) {
     const text = short[field];
     if (text !== undefined) short[field] = withoutDefaultProject(text);
   }

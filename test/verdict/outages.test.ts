@@ -119,12 +119,12 @@ test('the message of an offline server warns of the healing', () => {
   ]);
 });
 
-test('an alert is not held back during a long wait of its check', () => {
+test('a member that is listed as offline but answers only has its alert, and no outage', () => {
   const { lxd: targets = [] } = lxd({}, { b: 'offline' });
   const answering = { lxd: [...targets, { target: 'b', facts: {} }] };
   const { hold } = serve();
   expect(hold(answering, 75)).toMatchObject({ open: [], explained: [] });
-  expect(hold(answering, 60).open).toMatchObject([{ id: 'server.b' }]);
+  expect(hold(answering, 300)).toMatchObject({ open: [], explained: [] });
 });
 
 test('a pool that is missing after a boot is news while a second server stays away', () => {

@@ -220,11 +220,11 @@ describe('members that are listed as offline', () => {
     expect(countsOf(cluster('b', { hosts: [host('a'), { ...host('b'), up: false }, host('c')] }))).toEqual(allUnits);
   });
 
-  test('are broken if that lasts, or if they do not answer', () => {
+  test('are only broken if they do not answer', () => {
     const { read } = watchFrom(cluster(''));
     const dead = cluster('b', { hosts: [{ ...host('b'), up: false }] });
     const verdicts = [read(cluster('b'), 5), read(cluster('b'), 2), read(cluster('')), read(dead)];
-    expect(verdicts.map(({ state }) => state)).toEqual(['degraded', 'broken', 'ok', 'broken']);
+    expect(verdicts.map(({ state }) => state)).toEqual(['degraded', 'degraded', 'ok', 'broken']);
   });
 
   test('may not be rebooted while a pool needs their OSDs', () => {

@@ -119,6 +119,7 @@ function describeMissing(port: Port, family: Family, isLost: boolean, context: C
     state,
     thing,
     name: addressName(instance, nic, family),
+    title: `${familyTitle(family)} on ${nic.device} of ${instanceName(instance)}`,
     member: instance.member,
     text: `${instanceName(instance)} has ${isLost ? 'lost its' : 'no'} ${familyTitle(family)} address on ${nic.device}`,
     plural: 'addresses of running instances are missing',

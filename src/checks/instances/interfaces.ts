@@ -132,6 +132,7 @@ function findDetachedPorts(context: CheckContext): readonly Fault[] {
       state: 'broken',
       thing: portThing(port),
       name: `${instanceName(instance)} ${nic.device}`,
+      title: `${nic.device} of ${instanceName(instance)}`,
       member: instance.member,
       text: `${nic.device} of ${instanceName(instance)} is cut off from its bridge ${nic.network}`,
       plural: 'interfaces of instances are cut off',
@@ -145,6 +146,7 @@ function findDetachedPorts(context: CheckContext): readonly Fault[] {
     part: 'ports',
     waitOf: () => ({ afterMs: 1000 * BRIDGE_DELAY_SECONDS }),
     describe: (name) => `the bridge ${name} has lost ports`,
+    action: 'Restart the instances that are cut off, or add their interfaces to the bridge again',
   });
 }
 

@@ -27,6 +27,8 @@ interface SegmentFault {
   /** The wait of the check for an unconfirmed finding. */
   waitOf(finding: DatedFinding): Pick<Wait, 'afterMs' | 'ageSeconds'>;
   describe(segment: string, group: readonly PortFault[]): string;
+  /** Replaces the action of the check, if that only fits a port. */
+  readonly action?: string;
 }
 
 /** For the text of an alert whose thing can also be the segment. */
@@ -42,7 +44,7 @@ const areSeveral = (found: readonly PortFault[]): boolean => new Set(found.map((
 export function withSegmentFaults(
   found: readonly PortFault[],
   { check, nowMs, previousFindings = [] }: CheckContext,
-  { describe, part, waitOf }: SegmentFault,
+  { action, describe, part, waitOf }: SegmentFault,
 ): readonly Fault[] {
   const hasLasted = (finding: DatedFinding) => {
     const { afterMs, ageSeconds = 0 } = waitOf(finding);
@@ -70,6 +72,7 @@ export function withSegmentFaults(
       thing,
       name,
       text: describe(name, group),
+      action,
       isCertain,
       dependsOn: networkIds(port),
       possibleCauses: group.flatMap(({ fault }) => fault.possibleCauses ?? []),

@@ -25,7 +25,7 @@ import { isAbsence, ofMember } from '../finding.ts';
 import { fromHistory, heldAs, heldLxd } from '../recordings.ts';
 import { delay, promql, template } from '../template.ts';
 import { commandToMoveBack, commandToStart } from './commands.ts';
-import { findDownInstances, instanceFields, pluralStopHints, whileItMayRestart } from './stopped.ts';
+import { findDownInstances, instanceFields, pluralStopHints, quoteLastFailure, whileItMayRestart } from './stopped.ts';
 import { instanceStopUnexplained } from './unexplained-stops.ts';
 
 /** The instances of an absent server need no alerts of their own. */
@@ -147,6 +147,7 @@ const instanceEndedByItself = defineFault({
   allowsExceptions: true,
   action: 'Read the log, and start NAME',
   command: commandToStart,
+  quotesError: true,
   collectors: ['events'],
   delays: [whileItMayRestart],
   check: {
@@ -163,6 +164,7 @@ const instanceEndedByItself = defineFault({
           plural: 'instances have stopped by themselves',
           isOutOfService: true,
           ...ofMember(instance.member),
+          ...quoteLastFailure(instance, facts),
         })),
   },
   alert: {

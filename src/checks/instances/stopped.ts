@@ -1,5 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
+import { describeLastFailure } from '../../model/events/lxd.ts';
 import { instanceName, instancesByName } from '../../model/index-of-instances.ts';
 import { powerByMember } from '../../model/index-of-members.ts';
 import { networkOfNic } from '../../model/index-of-networks.ts';
@@ -82,6 +83,7 @@ export function findDownInstances(context: CheckContext): readonly Fault[] {
           plural: 'instances are down',
           mayBeRequested: mayBeRequested(instance, isKnown),
           ...describeReason(instance, isKnown),
+          ...quoteLastFailure(instance, facts),
           ...lostService,
         },
       ];
@@ -96,8 +98,18 @@ export function findDownInstances(context: CheckContext): readonly Fault[] {
   });
 }
 
-const mayBeRequested = (instance: InstanceFacts, isKnown: boolean): boolean =>
-  isKnown && !isRunning(instance) && instance.state !== 'error' && !hasFailed(instance) && !instance.hangingStart;
+/** Nobody has asked for an instance to stay stopped after an evacuation or a restore. */
+function mayBeRequested(instance: InstanceFacts, isKnown: boolean): boolean {
+  const { hangingStart, state, stopReason } = instance;
+  const isStopped = isKnown && !isRunning(instance) && state !== 'error';
+  return isStopped && !hasFailed(instance) && !hangingStart && stopReason !== 'maintenance';
+}
+
+/** The error that a message quotes. */
+export function quoteLastFailure(instance: InstanceFacts, facts: FactsView): Pick<Fault, 'details'> {
+  const error = instance.startError ?? describeLastFailure(facts, instance);
+  return error === undefined ? {} : { details: [error] };
+}
 
 const hints = {
   failedStart: ['Its last start has failed', 'Their last starts have failed'],
@@ -106,6 +118,7 @@ const hints = {
     'It was not started again after the planned work',
     'They were not started again after the planned work',
   ],
+  maintenance: ['An evacuation or a restore has left it stopped', 'An evacuation or a restore has left them stopped'],
   noAutostart: [
     'With boot.autostart=false, it does not start with its server',
     'With boot.autostart=false, they do not start with their server',
@@ -124,13 +137,13 @@ function describeReason(instance: InstanceFacts, isKnown: boolean): Partial<Faul
       hint: `The operation "${hangingStart.description}" has not ended`,
       possibleCauses: [thingId('operation', hangingStart.member, hangingStart.description)],
     };
-  if (startError !== undefined) return { hint: hints.failedStart[0], details: [startError] };
+  if (startError !== undefined) return { hint: hints.failedStart[0] };
   if (hasEndedByItself(instance)) return { hint: hints.crash[0] };
   if (instance.isLeftStopped) return { hint: hints.leftStopped[0] };
+  if (stopReason === 'maintenance') return { hint: hints.maintenance[0] };
   if (stopReason === 'pause') return { text: `${name} was paused, and is frozen`, plural: 'instances were paused' };
   if (state === 'frozen') return { text: `${name} is frozen`, plural: 'instances are frozen' };
-  if (state === 'stopped' && lastPowerRunning && autostart === false && stopReason !== 'maintenance')
-    return { hint: hints.noAutostart[0] };
+  if (state === 'stopped' && lastPowerRunning && autostart === false) return { hint: hints.noAutostart[0] };
   if (state !== 'error' || !isKnown) return {};
   return {
     text: `${name} is in the state Error`,

@@ -25,7 +25,7 @@ const memberOffline = defineFault({
   isRequiredBecause: 'it mutes other alerts',
   applies: withSeveralServers,
   action: 'Check the power and the console of NAME',
-  // After a fault of the network, Incus can list members that answer as offline for a minute.
+  // After a fault of the network, Incus can list members that answer as offline for a minute. The wait delays the alert.
   delays: [ifItLasts(90, 'degraded')],
   metrics: ['lxd_cluster_member_status'],
   check: {

@@ -110,16 +110,18 @@ const HEALING_HINT =
 
 /** A busy member misses heartbeats too. The cluster then stops reporting its instances, but they keep running. */
 function describeOffline(name: string, { healingAfterSeconds, reachable }: ClusterView): MemberFault {
-  const common = { check: 'MemberOffline', state: 'broken', isOutOfService: true } as const;
+  const common = { check: 'MemberOffline', isOutOfService: true } as const;
   return reachable.get(name)
     ? {
         ...common,
+        state: 'degraded',
         text: `${name} is listed as offline, but answers`,
         plural: 'servers are listed as offline, but answer',
         hint: 'Such a server is overloaded, or the disk of its database is full',
       }
     : {
         ...common,
+        state: 'broken',
         isCertain: true,
         text: `${name} is offline`,
         plural: 'servers are offline',

@@ -16,6 +16,7 @@ import { maxAgeMsOf } from '../missing-input.ts';
 import { findSilentServers } from '../watching/silent-servers.ts';
 import { isPlanned, prepareCauses } from './causes.ts';
 import { groupByStart } from './episodes.ts';
+import { describeAnsweringServers, describeRecentStarts } from './hints.ts';
 import { locateOutage } from './place.ts';
 import { probeTitle } from './titles.ts';
 
@@ -73,7 +74,7 @@ export const findProbeFaults: Find = (context) => {
   const faults: readonly NamedFault[] = [
     ...[...causes].flatMap(([probe, own]) => (own.length > 0 ? describeEffect(probe, own, context) : [])),
     ...[...suspects].flatMap(([probe, own]) => (own.length > 0 ? describeSuspected(probe, own) : [])),
-    ...episodes.flatMap((episode) => describeOutages(episode.filter(lacksSuspect), context)),
+    ...episodes.flatMap((episode) => describeOutages(episode.filter(lacksSuspect), failedAtMs, context)),
     ...unexplained.filter(isLossy).map((probe) => ({
       check: 'ProbeLosingRequests' as const,
       ...describeLosses(probe),
@@ -157,13 +158,10 @@ const describeSuspected = (probe: PlacedProbe, suspects: readonly Finding[]): Na
   confirmsCauses: true,
 });
 
+type Hints = Pick<Fault, 'hint' | 'alertHint'>;
+
 /** The text of one outage has its reason. That of a group does not, and neither does the summary of the alert. */
-function describeHints(
-  probe: PlacedProbe,
-  place: string,
-  isInGroup: boolean,
-  isInText: boolean,
-): Pick<Fault, 'hint' | 'alertHint'> {
+function describeHints(probe: PlacedProbe, place: string, isInGroup: boolean, isInText: boolean): Hints {
   const reason = probe.onlyLargeFail
     ? 'Only large requests fail, as with a wrong MTU'
     : `The service ${reasonOf(probe)}`;
@@ -175,6 +173,12 @@ function describeHints(
   return where ? { hint: where, alertHint } : { alertHint };
 }
 
+function withClues(hints: Hints, clues: readonly (string | undefined)[]): Hints {
+  if (!clues.some(Boolean)) return hints;
+  const extend = (hint: string | undefined) => [hint, ...clues].filter(Boolean).join('. ');
+  return { hint: extend(hints.hint), alertHint: extend(hints.alertHint ?? hints.hint) };
+}
+
 /** An answer or a refusal has crossed the network, so the instance in the title is the place. */
 const addsToTitle = (place: string, { address, failure }: PlacedProbe): boolean =>
   place !== '' &&
@@ -182,7 +186,11 @@ const addsToTitle = (place: string, { address, failure }: PlacedProbe): boolean 
   !failure?.isRefused &&
   (failure?.isTimeout || failure?.step === 'connect');
 
-function describeOutages(probes: readonly PlacedProbe[], context: CheckContext): readonly NamedFault[] {
+function describeOutages(
+  probes: readonly PlacedProbe[],
+  failedAtMs: (probe: PlacedProbe) => number,
+  context: CheckContext,
+): readonly NamedFault[] {
   if (probes.length === 0) return [];
   const place = locateOutage(probes, context);
   const isOfSize = probes.every(({ onlyLargeFail }) => onlyLargeFail);
@@ -191,14 +199,21 @@ function describeOutages(probes: readonly PlacedProbe[], context: CheckContext):
   // The services of different instances do not fail together by themselves.
   const isOfNetwork =
     new Set(probes.map(({ instances }) => instances[0])).size > 1 && probes.every((probe) => addsToTitle(place, probe));
+  const answers = describeAnsweringServers(probes);
+  const clues = [answers, describeRecentStarts(probes, Math.min(...probes.map(failedAtMs)), context.facts)];
+  const ofNetwork = isOfNetwork ? 'Check the links, firewalls and routes on their common path' : undefined;
+  const action = answers
+    ? `Check the application behind ${enumerate(probes.map(({ name }) => name))}, and the services that it needs`
+    : ofNetwork;
   return probes.map((probe) => ({
     check: 'ProbeFailing',
-    action: isOfNetwork ? 'Check the links, firewalls and routes on their common path' : undefined,
+    action,
+    ...(!probe.failure?.isRefused && probe.status === undefined && { timeout: { ageSeconds: probe.ageSeconds } }),
     ...fieldsOf(probe),
     state: 'broken',
     text: `${probeTitle(probe)}${isInText ? ` ${place}` : ''} ${reasonOf(probe)}`,
     plural: `services${place && ` ${place}`} ${problem}`,
-    ...describeHints(probe, place, probes.length > 1, isInText),
+    ...withClues(describeHints(probe, place, probes.length > 1, isInText), clues),
     ...(probe.owner && { details: [describeRetirement(probe)] }),
   }));
 }

@@ -96,6 +96,7 @@ const bgpPolicyMissing = defineFault({
           ...identifySession(peer, router),
           isOutOfService: true,
           text: `the session of ${router} with ${titleOf(peer)} has no routing policy, and exchanges no route`,
+          plural: `BGP sessions of ${router} have no routing policy`,
         })),
     ),
   },

@@ -1,9 +1,11 @@
 import type { FactsView } from '../../engine/insight.ts';
-import type { Entity, InstanceStop } from '../../sources/lxd/facts.ts';
+import { systemMessage } from '../../engine/plain-text.ts';
+import type { Entity, InstanceFacts, InstanceStop } from '../../sources/lxd/facts.ts';
 import { lxdFacts, OFFLINE_WARNING } from '../../sources/lxd/facts.ts';
 import { viewCluster } from '../cluster-view.ts';
 import { instancesByName } from '../index-of-instances.ts';
 import { hasEndedByItself } from '../instances.ts';
+import { knownList } from '../known-list.ts';
 import { thingOf } from '../things.ts';
 import type { Message, Origin } from './event.ts';
 
@@ -57,6 +59,24 @@ export const lxdMessages = (facts: FactsView): readonly Message[] =>
           ),
       ],
     );
+
+/** An operation can fail shortly before the stop that it causes is recorded. */
+const MAX_FAILURE_LEAD_MS = 60_000;
+
+/** The last operation on a stopped instance that has failed with or after its stop, with its error. */
+export function describeLastFailure(facts: FactsView, instance: InstanceFacts): string | undefined {
+  const { lastUsedAt = 0, name, project, requestedStopAtMs = 0, stoppedAtMs = 0 } = instance;
+  const sinceMs = Math.max(1000 * lastUsedAt, Math.max(requestedStopAtMs, stoppedAtMs) - MAX_FAILURE_LEAD_MS);
+  const failure = knownList(facts, lxdFacts, 'failedOperations')?.findLast(
+    ({ at, description, entity }) =>
+      at >= sinceMs &&
+      entity?.kind === 'instances' &&
+      entity.name === name &&
+      entity.project === project &&
+      !minorOperations.includes(description),
+  );
+  return failure && systemMessage(`${failure.description} failed: ${failure.error}`);
+}
 
 function describeEnd(
   facts: FactsView,

@@ -33,7 +33,7 @@ const crashed = { state: 'stopped', stopReason: 'itself' };
 const machine = { kind: 'virtual-machine' };
 
 test.each([
-  ['InstanceDown', 'lxd', { state: 'stopped' }, 'lxc start web'],
+  ['InstanceDown', 'lxd', { state: 'stopped' }, 'lxc console web --show-log; lxc start web'],
   ['InstanceDown', 'lxd', crashed, 'lxc console web --show-log; lxc start web'],
   ['InstanceDown', 'lxd', { ...crashed, ...machine }, 'lxc info web --show-log; lxc start web'],
   ['InstanceDown', 'incus', { ...crashed, ...machine }, 'incus console web --show-log; incus start web'],

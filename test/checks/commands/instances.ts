@@ -45,10 +45,7 @@ const crashCase = (fault: FaultName, expectation: string, collectors = {}): Comm
       await inProject(`exec card -- sh -c 'echo ${LAST_WORDS} >/dev/console; poweroff -f' || true`);
       await until(async () => (await inProject(STATE)) === 'STOPPED', { what: 'the container has stopped' });
       await waitForState(cards, 'web/card', 'stopped');
-      const command = () => cards.commandOf(fault, 'web/card');
-      // The list can show the stop before its event tells that nobody asked for it.
-      await until(async () => (await command()).includes('--show-log'), { what: 'the stop counts as a crash' });
-      expect(await lab.shell(await command())).toContain(LAST_WORDS);
+      expect(await lab.shell(await cards.commandOf(fault, 'web/card'))).toContain(LAST_WORDS);
       expect(await inProject(STATE)).toBe('RUNNING');
       // This is why the log comes first. LXD 5.0.2 reports an empty log as an error.
       expect(await inProject('console card --show-log || true')).not.toContain(LAST_WORDS);

@@ -61,8 +61,8 @@ test('one tap accepts a card whose outage is worse than its two causes', async (
 });
 
 test.each([
-  ['default', 'web', 'lxc start web'],
-  ['a b;$(id)', 'web', "lxc start web --project 'a b;$(id)'"],
+  ['default', 'web', 'lxc console web --show-log; lxc start web'],
+  ['a b;$(id)', 'web', "lxc console web --show-log --project 'a b;$(id)'; lxc start web --project 'a b;$(id)'"],
   ['default', '--all', undefined],
   ['default', 'remote:web', undefined],
 ])('the command for %s/%s is %s', (project, name, expected) => {

@@ -11,7 +11,6 @@ export const gaps: Readonly<Record<string, Gap>> = {
   'readonly-member-pools': { miss: 'unreported', documented: 'has become read-only' },
   'freeze-member-dnsmasq': { miss: 'unreported', documented: 'The dnsmasq of a bridge is dead or hangs' },
   'freeze-member-ovn-controller': { miss: 'unreported', documented: 'ovn-controller hangs' },
-  'fill-member-system': { miss: 'false alarm', documented: 'lists a member as offline' },
   'mtu-router-v-lan': { miss: 'false alarm', documented: 'or drops its large packets' },
   'unbridge-router-v-lan': { miss: 'false alarm', documented: 'A switch cuts off the rackwatch host' },
 };

@@ -84,15 +84,28 @@ export function testSiteOutages(release: 'lxd' | '6' | '7'): void {
   });
 
   test.each([
-    ['forwarded packets are dropped', 'drop_forwarded', 'allow_forwarded', 504],
-    ['the database does not start', 'restart_db_without_service', 'start_db_service', 502],
-    ['the application has a new address', 'renumber_app', 'reload_proxy', '50[24]'],
-  ])('if %s, both hosts send one message about the site', slow, async (_, cause, mend, status) => {
+    ['forwarded packets are dropped', 'drop_forwarded', 'allow_forwarded', 504, 'itself answers'],
+    [
+      'the database does not start',
+      'restart_db_without_service',
+      'start_db_service',
+      502,
+      /db.* started or restarted just before/,
+    ],
+    [
+      'the application has a new address',
+      'renumber_app',
+      'reload_proxy',
+      '50[24]',
+      /app.* started or restarted just before/,
+    ],
+  ])('if %s, both hosts send one message about the site', slow, async (_, cause, mend, status, hint) => {
     await step(cause);
     const mail = [expect.stringMatching(/^critical probe.*shop/)];
     expect(await pass(4, 30)).toEqual([mail, mail]);
     const headline = expect.stringMatching(`^Broken: ${SITE} of proxy returns ${status}.$`);
     expect(await headlines()).toEqual([headline, headline]);
+    expect(onServer.day.outage('probe')).toMatch(hint);
     await repair(mend);
   });
 

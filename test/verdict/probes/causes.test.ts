@@ -23,7 +23,7 @@ function begin(first: Setup = {}) {
 
 test('the second failed round is an outage of its own', () => {
   const { read } = begin();
-  expect(read().verdict.sentence).toBe(WELL);
+  expect(read().verdict).toMatchObject({ state: 'ok', sentence: `Waiting for p/web at ${NAME} to answer.` });
   expect(read().verdict.sentence).toBe(`Broken: p/web at ${NAME} on a in the network n times out.`);
   expect(listDiagnoses(read())).toMatchObject([
     { alert: 'ProbeFailing', hint: 'The service times out. It is on a in the network n' },
@@ -100,7 +100,7 @@ test('a configured probe keeps its instance while that has no address', () => {
 
 test('a fault beside the path explains nothing', () => {
   const { verdict } = begin().hold({ instances: [web, { ...guest('db'), autostart: true }] });
-  expect(verdict.incidents.map(({ cause }) => cause.check)).toEqual(['InstanceDown', 'ProbeFailing']);
+  expect(verdict.incidents.map(({ cause }) => cause.check)).toEqual(['ProbeFailing', 'InstanceDown']);
 });
 
 test.each([{}, site, { ...site, address: INNER }])(

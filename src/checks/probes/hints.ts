@@ -1,0 +1,41 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { MINUTE_MS } from '../../engine/units.ts';
+import { isRunning } from '../../model/cluster-view.ts';
+import { instanceName, knownInstances } from '../../model/index-of-instances.ts';
+import type { PlacedProbe } from '../../model/probes/probes.ts';
+import { enumerate } from '../finding.ts';
+
+/* What rackwatch can say about probes that fail together without a known cause. None of it names a cause. */
+
+/** A guest needs up to two minutes to boot, and caches can hide for another round or two that its service is missing. */
+const MAX_START_LEAD_MS = 3 * MINUTE_MS;
+
+/** A service that needs a restarting instance already fails while that is stopped, up to a round after its last success. */
+const MAX_START_LAG_MS = 1.5 * MINUTE_MS;
+
+/** A reverse proxy returns such a status if the application behind it fails. */
+const hasServerError = ({ status = 0 }: PlacedProbe): boolean => status >= 500;
+
+/** Undefined unless the web servers of all probes answer with an error. */
+export function describeAnsweringServers(probes: readonly PlacedProbe[]): string | undefined {
+  if (!probes.every(hasServerError)) return undefined;
+  const names = [...new Set(probes.flatMap(({ instances }) => instances.filter(isRunning).map(instanceName)))];
+  return `The web server${names.length > 0 ? ` in ${enumerate(names)}` : ''} itself answers`;
+}
+
+/** Names the instances on the servers of the probes that were started around their last success, the last one first. */
+export function describeRecentStarts(
+  probes: readonly PlacedProbe[],
+  passedAtMs: number,
+  facts: FactsView,
+): string | undefined {
+  const members = new Set(probes.flatMap(({ instances }) => instances.map(({ member }) => member)));
+  const started = (knownInstances(facts) ?? [])
+    .filter((instance) => members.has(instance.member) && isRunning(instance))
+    .map((instance) => ({ name: instanceName(instance), leadMs: passedAtMs - 1000 * (instance.lastUsedAt ?? 0) }))
+    .filter(({ leadMs }) => leadMs < MAX_START_LEAD_MS && leadMs > -MAX_START_LAG_MS)
+    .toSorted((a, b) => a.leadMs - b.leadMs)
+    .map(({ name }) => name);
+  if (started.length === 0) return undefined;
+  return `${enumerate(started)} ${started.length > 1 ? 'were' : 'was'} started or restarted just before, which may be related`;
+}
