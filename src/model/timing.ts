@@ -98,7 +98,7 @@ export const timing = {
     maxGap: 3 * MINUTE_MS,
   },
   reboot: {
-    /** Longest time for which a reboot keeps older alerts and acceptances. An absent server must not hold alerts that nobody can accept. */
+    /** Longest time for which a reboot keeps older alerts. An absent server must not hold alerts that nobody can accept. */
     max: HOUR_MS,
   },
   silence: {
@@ -116,7 +116,7 @@ export const timing = {
     keepFindingFiring: 3 * MINUTE_MS,
     /** `keep_firing_for` of an alert with PromQL. It is longer, because no check smooths its expression. */
     keepPromqlFiring: 5 * MINUTE_MS,
-    /** The rules keep an alert that doesn't fire yet for this time while rackwatch is absent. It covers a restart or an upgrade. */
+    /** How far the rules look back for the last scrapes of an absent rackwatch. It covers two scrapes at the longest interval. */
     keepDuringRestart: 5 * MINUTE_MS,
     /** How far a closing alert looks back for its last series. It is shorter than `keep_firing_for`, so it cannot revive an ended alert. */
     closing: 150 * SECOND_MS,

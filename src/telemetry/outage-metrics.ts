@@ -38,8 +38,11 @@ export function emitOutages(emit: Emit, report: AlertReport): void {
   const rank = isStarting ? 0 : 1 + targets.filter(({ up }) => up).length + knowledge;
   emit(outageMetrics.rank, { sources }, rank);
   for (const { absence, endedAtMs, endReason, id, isCritical, member, sinceMs, texts } of exposedOutages) {
-    const title = (endedAtMs !== undefined && absence?.closingTitle) || texts.title;
-    const times = { since: formatLocalTime(sinceMs), until: endedAtMs === undefined ? '' : formatLocalTime(endedAtMs) };
+    // Such a title is about the return of the servers, so the message has that time.
+    const ofReturn = endedAtMs !== undefined && absence?.closingTitle ? absence : undefined;
+    const title = ofReturn?.closingTitle ?? texts.title;
+    const untilMs = ofReturn?.returnedAtMs ?? endedAtMs;
+    const times = { since: formatLocalTime(sinceMs), until: untilMs === undefined ? '' : formatLocalTime(untilMs) };
     const labels = { outage: id, member, urgency: isCritical ? 'critical' : 'warning', ...texts, title, ...times };
     emit(outageMetrics.outage, { ...labels, end_reason: formatEndReason(endReason) }, 1);
   }

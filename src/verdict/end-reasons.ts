@@ -2,7 +2,7 @@ import type { CheckInput } from '../checks/check.ts';
 import { type DatedFinding, findingKey, isWorse, labelSetsOf, mutedUntilOf } from '../checks/finding.ts';
 import { faultsByName } from '../checks/index.ts';
 import { groupBy } from '../engine/list-at.ts';
-import { isSeenWorking } from './incidents/states/seen-working.ts';
+import { hidesOtherFaults, isSeenWorking } from './incidents/states/seen-working.ts';
 import { allFindingsOf, type Verdict } from './incidents/verdict.ts';
 
 /** `quiet`: a fault that counts events has had no further one, which doesn't show that its cause is gone. */
@@ -73,7 +73,7 @@ const isMilder = (finding: DatedFinding, old: DatedFinding): boolean =>
 
 /** Whether a finding about the same thing is still the old fault, or hides it. */
 function continues(finding: DatedFinding, old: DatedFinding): boolean {
-  if (finding.isOutOfService || finding.state === 'unknown' || finding.check === old.supersededBy) return true;
+  if (hidesOtherFaults(finding) || finding.check === old.supersededBy) return true;
   // A finding can bundle several alerts, such as those of two full file systems.
   return finding.key === old.key && !isMilder(finding, old) && labelSetsOf(finding).length >= labelSetsOf(old).length;
 }

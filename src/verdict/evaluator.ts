@@ -16,7 +16,7 @@ import type { ServerMembers } from '../model/survival/server-members.ts';
 import type { Preflight } from '../preflight/preflight.ts';
 import { samplesOf } from '../usage/samples.ts';
 import { type AlertReport, listOpenOutages, reportAlerts } from './alerts/report.ts';
-import { learnEstablished, withEstablished } from './expectations/established-store.ts';
+import { learnEstablished, shiftEstablished, withEstablished } from './expectations/established-store.ts';
 import type { KnownThings } from './expectations/expectations.ts';
 import type { Observation } from './expectations/learner.ts';
 import { memoryIn } from './expectations/reader-memory.ts';
@@ -31,7 +31,6 @@ import { nextState } from './next-state.ts';
 import type { Outage } from './outages/outage.ts';
 import { askPreflight, deriveFailureImpact, type InsightFacts, runInsights } from './queries.ts';
 import { RebootAnswers } from './reboot-answers.ts';
-import { listRebootFindings } from './reboots.ts';
 import { type Evaluation, Records, type Result } from './records.ts';
 import type { EvaluatorSettings } from './settings.ts';
 import type { AcceptanceLines } from './silences/acceptances/files.ts';
@@ -98,6 +97,9 @@ export class Evaluator {
   /** Keeps all ages as they are after a step of the wall clock. The start times are shown and stored, so they are wall times. */
   followClock(stepMs: number): void {
     this.#state &&= shiftState(this.#state, stepMs);
+    this.#stores.expectations.followClock(stepMs);
+    this.#stores.events.followClock(stepMs);
+    if (this.#latest) shiftEstablished(this.#established, this.#latest.input.facts, stepMs);
     this.records.followClock(stepMs);
   }
 
@@ -212,10 +214,9 @@ export class Evaluator {
     });
     const draft = computeVerdict(input, previous, acceptances, evidence, work);
     const findings = allFindingsOf(draft);
-    const isRebooting = listRebootFindings(findings, input).length > 0;
-    const recovered = listRecovered(state.recoveries);
+    const recovered = listRecovered(state.recoveries, previousFindings, input, draft);
     const splitThings = acceptances.size === 0 ? [] : listSplitThings(input.facts);
-    const situation = { findings, previousFindings, targets, nowMs, isRebooting, recovered, splitThings };
+    const situation = { findings, previousFindings, targets, nowMs, recovered, splitThings };
     const added = reconcileAcceptances(acceptances, situation);
     const verdict =
       added.entries.length === 0 ? draft : computeVerdict(input, previous, readAcceptances(added), evidence, work);

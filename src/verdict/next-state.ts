@@ -8,7 +8,7 @@ import { nextOutages } from './outages/lifecycle.ts';
 import type { OutageSeverity } from './outages/outage.ts';
 import type { Evaluation } from './records.ts';
 import { nextRecoveries } from './silences/acceptances/recoveries.ts';
-import { nextResumption, nextStartup, resumedVerdict } from './startup.ts';
+import { nextResumption, nextStartup, resumedVerdict, type Startup } from './startup.ts';
 import { type EvaluatorState, previousFindingsOf } from './state.ts';
 
 export interface Update extends Evaluation, Pick<EvaluatorState, 'lastSeenIn' | 'unread'> {
@@ -34,13 +34,14 @@ export function nextState(state: EvaluatorState, update: Update) {
     counts: input.counts,
     recoveries: nextRecoveries(state.recoveries, input, verdict),
     outages: outages.state,
-    ...nextAlerts(state, { ...update, elapsedMs, series, outageSeverityByFinding: outages.severityByFinding }),
+    ...nextAlerts(state, { ...update, elapsedMs, startup, series, outageSeverityByFinding: outages.severityByFinding }),
   };
   return { state: next, outageChanges: outages.changes };
 }
 
 interface AlertUpdate extends Update {
   readonly elapsedMs: number;
+  readonly startup: Startup;
   readonly series: ReturnType<typeof listAlertSeries>;
   readonly outageSeverityByFinding: ReadonlyMap<string, OutageSeverity>;
 }

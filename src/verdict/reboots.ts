@@ -10,7 +10,7 @@ import { thingId } from '../model/things.ts';
 import { timing } from '../model/timing.ts';
 import type { Outage } from './outages/outage.ts';
 
-/* A reboot hides older faults without repairing them. If their alerts and acceptances ended, they would notify again. */
+/* A reboot hides older faults without repairing them. If their alerts and outages ended, they would notify again. */
 
 /** Whether the finding is about an instance that its server has yet to start. */
 export function awaitsAutostart({ mayBeRequested, name }: DatedFinding, facts: FactsView): boolean {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TargetView } from '../../src/engine/target.ts';
-import { isUrgent } from '../../src/verdict/outages/triggers.ts';
+import { isUrgent } from '../../src/verdict/incidents/urgency.ts';
 import { adviceOf } from '../../src/verdict/text/advice.ts';
 import { temporaryFile } from '../support/temporary.ts';
 import { start, viewsOf } from './assessing.ts';

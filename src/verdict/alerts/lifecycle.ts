@@ -4,6 +4,7 @@ import { durationMsOf, MINUTE_MS } from '../../engine/units.ts';
 import { timing } from '../../model/timing.ts';
 import type { OutageSeverity } from '../outages/outage.ts';
 import { prepareAlertRebootTest } from '../reboots.ts';
+import type { Startup } from '../startup.ts';
 import { type InhibitionReason, prepareInhibition } from './inhibition.ts';
 import { type FindingSeries, isFault, selectSeries } from './series.ts';
 
@@ -15,8 +16,10 @@ import { type FindingSeries, isFault, selectSeries } from './series.ts';
 export interface ActiveAlert extends FindingSeries {
   /** `waiting`: Prometheus doesn't see the series yet. `exposed`: Prometheus counts its `for`. */
   readonly phase: 'waiting' | 'exposed';
-  /** For how long the alert has been exposed and not inhibited. It has notified once this exceeds its `for`. */
+  /** For how long the alert has been exposed and not inhibited. */
   readonly activeMs: number;
+  /** `activeMs` has exceeded the `for` of the alert, in this process or in an earlier one. */
+  readonly hasNotified: boolean;
   /** Why the alert needs no notification. The metrics call it explained. */
   readonly inhibitedBy: InhibitionReason | undefined;
   /** For how long the inhibition still outlasts its reason. */
@@ -35,11 +38,21 @@ export interface AlertStep {
   readonly findings: readonly DatedFinding[];
   /** Time since the last update. */
   readonly elapsedMs: number;
+  readonly startup: Startup;
   readonly outageSeverityByFinding: ReadonlyMap<string, OutageSeverity>;
 }
 
 export const listExposed = (alerts: ActiveAlerts): readonly ActiveAlert[] =>
   [...alerts.values()].filter(({ phase }) => phase === 'exposed');
+
+/** An alert that has notified before a restart. */
+export const resumeAlert = (series: FindingSeries): ActiveAlert => ({
+  ...series,
+  phase: 'exposed',
+  activeMs: 0,
+  hasNotified: true,
+  ...nextInhibition(undefined, undefined, 0),
+});
 
 /** @returns the alerts, and a function that decides in the same way whether an alert with PromQL is inhibited */
 export function nextActiveAlerts(alerts: ActiveAlerts, step: AlertStep) {
@@ -55,19 +68,23 @@ export function nextActiveAlerts(alerts: ActiveAlerts, step: AlertStep) {
     const last = alerts.get(key);
     const wasExposed = last?.phase === 'exposed';
     const phase = wasExposed || isDue(series, input, last ? 0 : elapsedMs) ? 'exposed' : 'waiting';
-    const activeMs = wasExposed && (!last.inhibitedBy || hasNotified(last, input)) ? last.activeMs + elapsedMs : 0;
-    active.set(key, { ...series, phase, activeMs, ...nextInhibition(findInhibition(series), last, elapsedMs) });
+    const activeMs = wasExposed && !last.inhibitedBy ? last.activeMs + elapsedMs : 0;
+    const hasNotified = last?.hasNotified === true || activeMs > delayMsOf(series.fault, input.limits);
+    const inhibition = nextInhibition(findInhibition(series), last, elapsedMs);
+    active.set(key, { ...series, phase, activeMs, hasNotified, ...inhibition });
   }
   return { active, findInhibition };
 }
 
-/** An alert that has notified stays exposed while a reboot hides its fault. It would otherwise notify again afterwards. */
-function listHiddenByReboot(alerts: ActiveAlerts, { findings, input }: AlertStep): Iterable<[string, FindingSeries]> {
-  const notified = [...alerts].filter(
-    ([, alert]) => hasNotified(alert, input) && !input.limits.isOff(alert.fault.name),
-  );
+/**
+ * An alert that has notified stays exposed while a reboot hides its fault. It would otherwise notify again afterwards.
+ * A new process only sees that reboot after its first reads.
+ */
+function listHiddenByReboot(alerts: ActiveAlerts, step: AlertStep): Iterable<[string, FindingSeries]> {
+  const { findings, input, startup } = step;
+  const notified = [...alerts].filter(([, alert]) => alert.hasNotified && !input.limits.isOff(alert.fault.name));
   if (notified.length === 0) return [];
-  const isHidden = prepareAlertRebootTest(findings, input);
+  const isHidden = startup.awaitsReads && !startup.isComplete ? () => true : prepareAlertRebootTest(findings, input);
   const silenced = findings.filter((finding) => mutedUntilOf(finding) || finding.isSwitchedOff);
   const silencedKeys = new Set(silenced.map(({ key }) => key));
   return notified.filter(([, alert]) => alert.findings.every((old) => isHidden(old) && !silencedKeys.has(old.key)));
@@ -93,9 +110,6 @@ function listWithoutData(alerts: ActiveAlerts, { findings, input }: AlertStep): 
 /** The `for` of an alert. */
 const delayMsOf = ({ alert, name }: FindingSeries['fault'], limits: CheckInput['limits']): number =>
   durationMsOf(limits.delayOf(name) ?? alert.for?.[0] ?? '0s');
-
-const hasNotified = ({ activeMs, fault }: ActiveAlert, { limits }: CheckInput): boolean =>
-  activeMs > delayMsOf(fault, limits);
 
 /** A cause that comes and goes may never last for its own `for`, and would restart the `for` of its effect each time. */
 const MAX_OUTLIVED_CAUSES = 2;

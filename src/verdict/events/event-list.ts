@@ -4,6 +4,7 @@ import type { FactsView } from '../../engine/insight.ts';
 import type { SystemEvent } from '../../model/events/event.ts';
 import { trackFailedStarts, withFailedStarts } from '../../model/events/failed-starts.ts';
 import { gatewayMessages } from '../../model/events/gateways.ts';
+import type { InstanceRecord } from '../../model/events/instance-records.ts';
 import { MAX_EVENT_AGE_MS, mergeMessages } from '../../model/events/merge.ts';
 import { listMessages } from '../../model/events/messages.ts';
 import { type Stop, trackStops, withStops } from '../../model/events/stops.ts';
@@ -49,6 +50,15 @@ export class EventList {
     this.#state = { ...this.#state, ...stored, stops: stops ?? this.#state.stops, messageIds: new Set() };
     this.#writtenStops = stops ?? (this.#state.stops.length === 0 ? this.#state.stops : undefined);
     this.#written = stored ?? (this.#state.events.length === 0 ? this.#state : undefined);
+  }
+
+  /** The other times are from the clocks of the monitored systems. */
+  followClock(stepMs: number): void {
+    const shift = <R extends InstanceRecord>(records: readonly R[]) =>
+      records.length === 0
+        ? records
+        : records.map((record) => ({ ...record, noticedAtMs: record.noticedAtMs + stepMs }));
+    this.#state = { ...this.#state, stops: shift(this.#state.stops), failedStarts: shift(this.#state.failedStarts) };
   }
 
   /** Adds what only the events show: why instances do not run. */

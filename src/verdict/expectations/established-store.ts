@@ -80,6 +80,16 @@ export function learnEstablished(memory: Memory, observed: CheckInput, work: rea
   rememberNames(memory, SERVING, [...serving, ...[...memory.get(SERVING).keys()].filter(isAwaited)]);
 }
 
+/** After a step of the wall clock, stops and things that are not established yet keep their ages. */
+export function shiftEstablished(memory: Memory, facts: FactsView, stepMs: number): void {
+  new StopMemory(memory).followClock(facts, stepMs);
+  const shift = (entry: Entry): Entry =>
+    entry.isEstablished || entry.sinceMs === undefined
+      ? entry
+      : { ...entry, sinceMs: Math.round(entry.sinceMs + stepMs) };
+  writeEntries(memory, new Map([...readEntries(memory)].map(([name, entry]) => [name, shift(entry)])));
+}
+
 function readEntries(memory: Memory): ReadonlyMap<string, Entry> {
   const entries = new Map<string, Entry>();
   const devices = memory.get(DEVICE);

@@ -89,6 +89,14 @@ export class Expectations {
     this.#config = config;
   }
 
+  /** Keeps the age of each absence after a step of the wall clock. */
+  followClock(stepMs: number): void {
+    const { memory } = this.#learner;
+    for (const { missingSinceMs = 0, ...thing } of memory.allMissing())
+      memory.put({ ...thing, missingSinceMs: missingSinceMs + stepMs });
+    this.#missingTimer.followClock(stepMs);
+  }
+
   /** Missing things that are neither accepted nor contained in another missing thing. */
   missing(): readonly KnownThing[] {
     return this.#missingIn(this.#learner.memory);

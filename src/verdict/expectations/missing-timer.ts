@@ -36,6 +36,11 @@ export class MissingTimer {
     this.#periods = periods;
   }
 
+  followClock(stepMs: number): void {
+    const shifted = this.list().map((period) => ({ ...period, missingSinceMs: period.missingSinceMs + stepMs }));
+    this.#periods = new Map(shifted.map((period) => [keyOf(period), period]));
+  }
+
   observedMsOf(thing: KnownThing): number {
     return this.#periods.get(keyOf(thing))?.observedMs ?? 0;
   }

@@ -66,6 +66,15 @@ export class StopMemory {
     rememberNames(this.#memory, UNEXPLAINED, [...this.#unexplained]);
   }
 
+  /** Keeps the age of each stop after a step of the wall clock. A stop stays after the start, which has the server's clock. */
+  followClock(facts: FactsView, stepMs: number): void {
+    for (const [name, sinceMs] of this.#since) {
+      const instance = instancesByName(facts).get(name);
+      this.#since.set(name, Math.max(Math.round(sinceMs + stepMs), instance ? startOf(instance) : 0));
+    }
+    writeTimes(this.#memory, STOPPED, this.#since);
+  }
+
   #follow(instance: InstanceFacts, nowMs: number): void {
     // An unreadable instance may look idle, which must not excuse its stop.
     if (instance.configUnknown || instance.state === 'error') return;

@@ -1,10 +1,12 @@
 import { affectsState, type DatedFinding, findingKey, rankOf, type VerdictState, worst } from '../../checks/finding.ts';
 import type { ClusterPart } from '../../engine/cluster-part.ts';
 import { groupBy, listAt } from '../../engine/list-at.ts';
+import { idsOfWholes } from '../../model/things.ts';
 import { timing } from '../../model/timing.ts';
 import { faultKey } from '../text/clauses.ts';
 import { type Description, describeIncident, type IncidentParts } from '../text/description.ts';
 import { type Availability, isLostInstance } from './states/availability.ts';
+import { pages } from './urgency.ts';
 
 /** A finding without a cause, or equal ones that have caused one outage, together with all that follows from them. */
 export interface Incident extends IncidentParts, Description {
@@ -20,12 +22,12 @@ export interface Incident extends IncidentParts, Description {
   readonly isMaintenance: boolean;
   /** Set if all its findings are accepted: the earliest end of their acceptances. */
   readonly acceptedUntilMs?: number | undefined;
-  /** For failing probes without a cause: the worst other incident that began with them. `groupIncidents` sets it. */
+  /** For unreachable services without a cause: an incident that began with them, and may be related. `groupIncidents` sets it. */
   readonly coincident?: Incident | undefined;
 }
 
 /**
- * The incidents of some findings, the worst first. A finding whose cause is not among them is a cause itself.
+ * The incidents of some findings: first those that page, and then the worst. A finding whose cause is not among them is a cause itself.
  * @param isSelected by default, those that affect the state
  */
 export function listIncidents(
@@ -47,7 +49,7 @@ export function listIncidents(
     const others = ofIncident.filter((fault) => fault !== cause && rootOf(fault) === fault);
     incidents.push(toIncident([cause, ...others], ofIncident, losses.get(cause) ?? []));
   }
-  return incidents.sort(worstIncidentFirst);
+  return pagesFirst(incidents.sort(worstIncidentFirst));
 }
 
 /**
@@ -133,27 +135,46 @@ export function groupIncidents(incidents: readonly Incident[]): readonly Inciden
   const byFault = groupBy(incidents, ({ acceptedUntilMs, cause, state }) =>
     [state, cause.work?.thing, acceptedUntilMs, faultKey(cause)].join(' '),
   );
-  const groups = [...byFault.values()].flatMap((similar) => {
+  const merged = [...byFault.values()].flatMap((similar) => {
     if (similar.length > MAX_SIMILAR) return mergeIncidents(similar);
     return [...groupBy(similar, ({ cause }) => cause.brief ?? cause.plural ?? cause.text).values()].map(mergeIncidents);
   });
+  // Two instances page together, although each alone would not.
+  const groups = pagesFirst(merged);
   return groups.map((group) =>
     isUnexplained(group) ? { ...group, coincident: findCoincident(group, groups) } : group,
   );
 }
 
-const isUnexplained = ({ cause, state }: Incident): boolean => state === 'broken' && cause.subject.kind === 'probe';
+/** A service that refuses or answers has been reached, so a fault on the way doesn't explain its failure. */
+const isUnexplained = ({ cause, state }: Incident): boolean =>
+  state === 'broken' && cause.subject.kind === 'probe' && cause.timeout !== undefined;
 
-const findCoincident = ({ sinceMs }: Incident, all: readonly Incident[]): Incident | undefined =>
-  all.find(
+const partsOnTheWay: readonly ClusterPart[] = ['network', 'routing', 'members', 'storage'];
+
+/** The worst incident that began with unreachable services, and concerns their instances or the way to them. */
+function findCoincident({ causes, sinceMs }: Incident, all: readonly Incident[]): Incident | undefined {
+  const instances = new Set(causes.flatMap(({ affects = [] }) => affects.map(({ thing }) => thing)));
+  const mayBeRelated = ({ part, subject }: DatedFinding) =>
+    partsOnTheWay.includes(part) || idsOfWholes(subject).some((id) => instances.has(id));
+  return all.find(
     ({ cause, findings, sinceMs: otherMs }) =>
       cause.subject.kind !== 'probe' &&
       !cause.awaitsFirstRead &&
       !cause.isUnconfirmed &&
-      findings.some(({ part }) => part !== 'watching') &&
+      findings.some(mayBeRelated) &&
       otherMs > sinceMs - timing.incident.effectLead &&
       otherMs < sinceMs + timing.finding.sameEvent,
   );
+}
+
+/** Keeps the order otherwise. The faults of rackwatch itself stay behind those of the cluster. */
+function pagesFirst(incidents: readonly Incident[]): readonly Incident[] {
+  const paging = new Set(incidents.filter((incident) => isOfCluster(incident) && pages(incident)));
+  return [...paging, ...incidents.filter((incident) => !paging.has(incident))];
+}
+
+export const isOfCluster = ({ findings }: Incident): boolean => findings.some(({ part }) => part !== 'watching');
 
 function worstIncidentFirst(a: Incident, b: Incident): number {
   const [worstOfA = a.cause] = a.findings;

@@ -27,7 +27,8 @@ import { describeWithoutFaults, listUnjudgedAlerts } from '../text/caveats.ts';
 import { describeLostInstances } from '../text/description.ts';
 import { describeAcceptedOutages, describeIncidents, describeUnreadLayers, stateWord } from '../text/headline.ts';
 import { listAllNotVerified, type NotVerifiedItem } from '../text/not-verified.ts';
-import { groupIncidents, type Incident, listIncidents } from './incidents.ts';
+import { describeWaiting } from '../text/waiting.ts';
+import { groupIncidents, type Incident, isOfCluster, listIncidents } from './incidents.ts';
 import { type Availability, conditionsOfInstances, isLostInstance, listAvailability } from './states/availability.ts';
 import { States } from './states/states.ts';
 
@@ -55,7 +56,7 @@ export interface Verdict {
   readonly sinceMs: number;
   /** When it was reached. */
   readonly atMs?: number;
-  /** Those that affect the state, the worst first. */
+  /** Those that affect the state: first those that page, and then the worst. */
   readonly incidents: readonly Incident[];
   /** The incidents as readers see them, with one entry for the same fault of several things. */
   readonly groups: readonly Incident[];
@@ -153,7 +154,7 @@ export function computeVerdict(
   return {
     state,
     isMaintenance,
-    ...describeCluster({ state, isMaintenance, groups, acceptedOutages, notVerified }, input),
+    ...describeCluster({ state, isMaintenance, groups, acceptedOutages, availability, notVerified }, input),
     sinceMs: startOfState(state, groups) ?? (previous?.state === state ? previous.sinceMs : nowMs),
     atMs: nowMs,
     incidents,
@@ -197,7 +198,7 @@ function startOfState(state: VerdictState, groups: readonly Incident[]): number 
 
 /** The faults of rackwatch itself only count if the cluster has none. */
 function headlineGroups(groups: readonly Incident[]): readonly Incident[] {
-  const ofCluster = groups.filter(({ findings }) => findings.some(({ part }) => part !== 'watching'));
+  const ofCluster = groups.filter(isOfCluster);
   return ofCluster.length > 0 ? ofCluster : groups;
 }
 
@@ -275,15 +276,17 @@ function describeFaults(summary: Summary, incidents: readonly Incident[]): Texts
 }
 
 function describeCluster(
-  verdict: Summary & Pick<Verdict, 'groups' | 'acceptedOutages' | 'notVerified'>,
+  verdict: Summary & Pick<Verdict, 'groups' | 'acceptedOutages' | 'availability' | 'notVerified'>,
   input: CheckInput,
 ): Texts {
   const { layers, targets } = input;
   const only = (sentence: string) => ({ headline: sentence, sentence });
   if (targets.length === 0) return only('Nothing is watched.');
   const accepted = describeAcceptedOutages(verdict.acceptedOutages);
-  if (verdict.state === 'ok')
-    return only(describeWithoutFaults(input, listUnjudgedAlerts(input, verdict.notVerified), accepted));
+  if (verdict.state === 'ok') {
+    const waiting = describeWaiting(verdict.availability, verdict.acceptedOutages);
+    return only(describeWithoutFaults(input, listUnjudgedAlerts(input, verdict.notVerified), [accepted, waiting]));
+  }
   const add = (text: string, clause: string | undefined) => (clause ? `${text} ${capitalized(clause)}.` : text);
   const { headline, sentence } = describeFaults(verdict, headlineGroups(verdict.groups));
   return { headline: add(headline, accepted), sentence: add(add(sentence, accepted), describeUnreadLayers(layers)) };

@@ -1,10 +1,10 @@
 import { timing } from '../../model/timing.ts';
 import { type Incident, mergeIncidents } from '../incidents/incidents.ts';
 import { isLostInstance } from '../incidents/states/availability.ts';
+import { isMajor, isServerTrigger } from '../incidents/urgency.ts';
 import { textsOf } from '../text/outage-texts.ts';
 import type { Candidate } from './match.ts';
 import { hasReturned, type Outage, type OutageDescription } from './outage.ts';
-import { isMajor, isServerTrigger } from './triggers.ts';
 
 /* Which texts, causes and aliases an outage takes over from its incidents. */
 

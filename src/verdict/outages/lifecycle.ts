@@ -2,6 +2,7 @@ import type { AlertSeries } from '../../checks/alert-series.ts';
 import { type DatedFinding, isAbsence } from '../../checks/finding.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { timing } from '../../model/timing.ts';
+import { isUrgent } from '../incidents/urgency.ts';
 import { findingsOf } from '../incidents/verdict.ts';
 import { listRebootFindings, prepareOutageRebootTest } from '../reboots.ts';
 import type { Evaluation } from '../records.ts';
@@ -15,7 +16,7 @@ import { hasEnded, isOpen, type Outage, type OutageDraft, type OutageSeverity, t
 import { PendingTriggers } from './pending.ts';
 import { listPhaseChanges, type PhaseChange } from './phase-changes.ts';
 import { observeAbsence } from './returns.ts';
-import { isUrgent, keysOf } from './triggers.ts';
+import { keysOf } from './triggers.ts';
 
 /*
  * The lifecycle of outages. ../README.md has the diagram. This is the only file that changes an outage: the other files

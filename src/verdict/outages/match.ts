@@ -3,18 +3,12 @@ import { listAt } from '../../engine/list-at.ts';
 import { thingId } from '../../model/things.ts';
 import { timing } from '../../model/timing.ts';
 import { isLostInstance } from '../incidents/states/availability.ts';
+import { isFailedServer, isMajor, isServerTrigger } from '../incidents/urgency.ts';
 import { findingsOf, type Verdict } from '../incidents/verdict.ts';
 import { faultKey } from '../text/clauses.ts';
 import type { BootQueue } from './boot-queue.ts';
 import { hasEnded, hasLiveTrigger, hasReturned, isOpen, type Outage, type OutageDraft } from './outage.ts';
-import {
-  type BrokenIncident,
-  isFailedServer,
-  isMajor,
-  isServerTrigger,
-  keysOf,
-  listBrokenIncidents,
-} from './triggers.ts';
+import { type BrokenIncident, keysOf, listBrokenIncidents } from './triggers.ts';
 
 /* Decides which outages an incident continues, and which of its triggers need a notification of their own. */
 
@@ -72,8 +66,13 @@ export function listCandidates(
 function hasUnnotifiedCause({ incident: { cause }, outages }: Candidate): boolean {
   const { member, subject, thing } = cause;
   const isLocal = member !== undefined && (subject.kind === 'pool' || subject.kind === 'network');
+  // Ceph, OVN and BGP need time to take a server back, but its own pools work as soon as it answers.
+  const mayRecover = !(isLocal && subject.kind === 'pool');
   const reportsCause = (outage: Outage) =>
-    hasReturned(outage) || (outage.absence && !isLocal) || outage.causes.has(thing) || hasTrigger(outage, cause);
+    (hasReturned(outage) && mayRecover) ||
+    (outage.absence && !isLocal) ||
+    outage.causes.has(thing) ||
+    hasTrigger(outage, cause);
   return subject.kind !== 'instance' && !outages.some(reportsCause);
 }
 
@@ -111,6 +110,8 @@ function isLateEffect(trigger: DatedFinding, { incident }: BrokenIncident, outag
   const serverWindowEndMs = growsUntilMs - timing.outage.groupWindow + timing.outage.serverGroupWindow;
   // A second server always notifies.
   if (isFailedServer(trigger)) return nowMs < serverWindowEndMs && !id.startsWith('server.');
+  // A blackout is missed as soon as a single server, so an instance or a service that failed earlier is another event.
+  if (trigger.silence && /^(instance|probe)\./.test(id)) return nowMs < serverWindowEndMs;
   const isRelated = (finding: DatedFinding) => causes.has(finding.thing) || isFailedServer(finding);
   return nowMs < growsUntilMs && incident.findings.some(isRelated);
 }

@@ -44,7 +44,7 @@ export interface Absence {
   /** The servers themselves were gone, and not just their daemons. */
   readonly wasSilent: boolean;
   readonly returnedAtMs?: number | undefined;
-  /** Replaces the title in the closing message, while something else is still down. */
+  /** Replaces the title in the closing message, if something else has outlasted the return. */
   readonly closingTitle?: string | undefined;
 }
 

@@ -2,10 +2,10 @@ import type { CheckInput } from '../../checks/check.ts';
 import { type DatedFinding, enumerate } from '../../checks/finding.ts';
 import { lxdTargetsOf, refuses, rememberedMembers } from '../../checks/watching/silent-servers.ts';
 import { thingId } from '../../model/things.ts';
+import { isServerTrigger } from '../incidents/urgency.ts';
 import { findingsOf, type Verdict } from '../incidents/verdict.ts';
 import type { Evaluation } from '../records.ts';
 import { type Absence, isForceResolved, type Outage } from './outage.ts';
-import { isServerTrigger } from './triggers.ts';
 
 /** Evacuating a dead server, or announcing work on it, lowers its state without bringing it back. */
 const isStillAway = ({ planned, state, work }: DatedFinding): boolean =>
@@ -28,7 +28,7 @@ export function observeAbsence(
   const wasSilent = outage.absence?.wasSilent || silent.some(isServerTrigger);
   const isBack = isForceResolved(outage) || (wasSilent ? silent : away).length === 0;
   const returnedAtMs = isBack ? (outage.absence?.returnedAtMs ?? input.nowMs) : undefined;
-  const closingTitle = isBack && hasLeftovers(outage, verdict) ? describeReturn(things, input) : undefined;
+  const closingTitle = isBack ? findClosingTitle(outage, things, { input, verdict }) : undefined;
   return {
     absence: { things, wasSilent, returnedAtMs, closingTitle },
     areOthersAway: failed.some((id) => !things.includes(id)),
@@ -46,9 +46,15 @@ const hasLeftovers = ({ lost, sinceMs }: Outage, verdict: Verdict): boolean =>
   ) ||
   verdict.availability.some(({ condition, name }) => lost.has(name) && condition !== 'up' && condition !== 'stopped');
 
+/** An outage that was ended by force must not report the repair of everything, even once its leftovers have gone. */
+function findClosingTitle(outage: Outage, things: readonly string[], { input, verdict }: Evaluation) {
+  if (hasLeftovers(outage, verdict)) return `${describeReturn(things, input)}, but not everything is back yet`;
+  return isForceResolved(outage) ? describeReturn(things, input) : undefined;
+}
+
 function describeReturn(things: readonly string[], input: CheckInput): string {
   const members = rememberedMembers(input);
   const names = members.length === 1 ? members : members.filter((name) => things.includes(thingId('server', name)));
   const subject = enumerate(names) || 'the cluster';
-  return `${subject} ${names.length > 1 ? 'answer' : 'answers'} again, but not everything is back yet`;
+  return `${subject} ${names.length > 1 ? 'answer' : 'answers'} again`;
 }

@@ -1,6 +1,6 @@
 import { type AlertSeries, hasFindings } from '../../checks/alert-series.ts';
 import type { CheckInput } from '../../checks/check.ts';
-import { type DatedFinding, isAbsence, lacksCollector } from '../../checks/finding.ts';
+import type { DatedFinding } from '../../checks/finding.ts';
 import { faultsByName } from '../../checks/index.ts';
 import type { Limits } from '../../checks/template.ts';
 import { listAt } from '../../engine/list-at.ts';
@@ -9,6 +9,7 @@ import { instanceName } from '../../model/index-of-instances.ts';
 import { listProbes } from '../../model/probes/probes.ts';
 import type { Incident } from '../incidents/incidents.ts';
 import { isLostInstance } from '../incidents/states/availability.ts';
+import { isCriticalAlert, isMajor, isUrgent } from '../incidents/urgency.ts';
 import type { Verdict } from '../incidents/verdict.ts';
 import { isOutage } from '../text/clauses.ts';
 import type { BootQueue } from './boot-queue.ts';
@@ -29,30 +30,9 @@ export interface BrokenIncident {
   readonly isInBootQueue: boolean;
 }
 
-export const isFailedServer = (finding: DatedFinding): boolean => isAbsence(finding) && isOutage(finding);
-
-export const isServerTrigger = (finding: DatedFinding): boolean =>
-  finding.silence !== undefined || isFailedServer(finding);
-
-/** A major trigger notifies even if an earlier outage seems to explain it. */
-export const isMajor = (trigger: DatedFinding): boolean =>
-  isServerTrigger(trigger) || (isOutage(trigger) && trigger.affectsAll === true);
-
 /** A trigger is identified by its thing, because its check can change. Two checks report a lost quorum, with different things and the same words. */
 export const keysOf = ({ affectsAll, brief, thing }: DatedFinding): readonly string[] =>
   affectsAll && brief ? [thing, brief] : [thing];
-
-const isCriticalAlert = (name: string): boolean => faultsByName.get(name)?.alert.severity === 'critical';
-
-/** Whether the incident pages. Otherwise, its outage is a warning. */
-export function isUrgent({ findings, losses }: Incident): boolean {
-  const isCritical = (finding: DatedFinding) =>
-    isMajor(finding) || (isOutage(finding) && finding.subject.kind === 'probe') || isCriticalAlert(finding.check);
-  const certain = findings.filter(
-    (finding) => !finding.isMaintenance && !finding.isUnconfirmed && !lacksCollector(finding),
-  );
-  return certain.some(isCritical) || losses.filter(isLostInstance).length > 1;
-}
 
 /** Whether the next round of a probe decides the urgency. A warning would then be followed by a second message. */
 export function awaitsProbe({ incident, isGroupCritical }: BrokenIncident, input: CheckInput): boolean {

@@ -49,7 +49,8 @@ export class LastVerdict {
 }
 
 /** Omits what changes at each read, such as measured values in texts, and the count of the writes of a healthy Ceph. */
-function describeChanges({ counts = [], endedAlerts, outages, switchedOff = [], verdict }: StoredVerdict): string {
+function describeChanges(stored: StoredVerdict): string {
+  const { counts = [], endedAlerts, notifiedAlerts, outages, switchedOff = [], verdict } = stored;
   const findings = [...findingsOf(verdict), ...switchedOff];
   const checks = new Set<string>(findings.map(({ check }) => check));
   return JSON.stringify([
@@ -57,5 +58,6 @@ function describeChanges({ counts = [], endedAlerts, outages, switchedOff = [], 
     counts.filter(({ check }) => checks.has(check)).map(({ sinceMs }) => sinceMs),
     outages?.list.map(({ endedAtMs, id, isCritical }) => [id, isCritical, endedAtMs]),
     endedAlerts?.map(({ ending }) => ending.reason),
+    notifiedAlerts?.length,
   ]);
 }

@@ -2,6 +2,7 @@ import type { DatedFinding } from '../../checks/finding.ts';
 import { faultsByName } from '../../checks/index.ts';
 import { HOUR_MS } from '../../engine/units.ts';
 import { timing } from '../../model/timing.ts';
+import { type ActiveAlerts, resumeAlert } from '../alerts/lifecycle.ts';
 import { listWithReason, type ResolvedAlert, type ResolvedAlerts } from '../alerts/resolved.ts';
 import { keyOfSeries } from '../alerts/series.ts';
 import { allFindingsOf, type PreviousVerdict, shiftVerdict } from '../incidents/verdict.ts';
@@ -11,7 +12,7 @@ import { type EvaluatorState, emptyState, previousFindingsOf, shiftOutages } fro
 import { restoreCounts, storeCounts } from './stored-counts.ts';
 import type { StoredOutage, StoredVerdict } from './verdict-format.ts';
 
-/* What survives a restart, and under which names. Active alerts and hints don't: the rules of Prometheus keep them. */
+/* What survives a restart, and under which names. Hints, and alerts that have not notified, are computed again. */
 
 /** Undefined until this process has a verdict of its own. */
 export function storeState(state: EvaluatorState): StoredVerdict | undefined {
@@ -31,6 +32,7 @@ export function storeState(state: EvaluatorState): StoredVerdict | undefined {
       labels,
       ending: endReason,
     })),
+    ...storeNotifiedAlerts(state),
   };
 }
 
@@ -58,6 +60,7 @@ export function restoreState(stored: StoredVerdict | undefined, nowMs: number): 
     unread: stored.unread ?? [],
     recoveries: new Map(stored.recoveries?.map((recovery) => [recovery.key, recovery])),
     outages: absentMs < 0 ? shiftOutages(outages, absentMs) : outages,
+    activeAlerts: restoreNotifiedAlerts(stored, findings),
     // Prometheus may not have scraped their reasons before the last process stopped.
     resolvedAlerts: restoreResolvedAlerts(absentMs < HOUR_MS ? stored.endedAlerts : []),
   };
@@ -109,6 +112,32 @@ function restoreTimers(waits: Waits): Omit<OutageState, 'all'> {
     );
   const pendingTriggers = new Map(waits.filter(([key]) => !key.startsWith(ESCALATION) && !key.startsWith(BOOT_QUEUE)));
   return { pendingTriggers, escalations: ofPrefix(ESCALATION), bootQueues: ofPrefix(BOOT_QUEUE) };
+}
+
+function storeNotifiedAlerts(state: EvaluatorState): Pick<StoredVerdict, 'notifiedAlerts' | 'hiddenFindings'> {
+  const notified = [...state.activeAlerts.values()].filter(({ hasNotified }) => hasNotified);
+  if (notified.length === 0) return {};
+  const stored = new Set(previousFindingsOf(state).map(({ key }) => key));
+  return {
+    notifiedAlerts: notified.map(({ fault, findings, labels, value }) => ({
+      alert: fault.name,
+      labels,
+      value,
+      findings: findings.map(({ key }) => key),
+    })),
+    hiddenFindings: notified.flatMap(({ findings }) => findings).filter(({ key }) => !stored.has(key)),
+  };
+}
+
+function restoreNotifiedAlerts(stored: StoredVerdict, ofVerdict: readonly DatedFinding[]): ActiveAlerts {
+  const { hiddenFindings = [], notifiedAlerts = [] } = stored;
+  const byKey = new Map([...hiddenFindings, ...ofVerdict].map((finding) => [finding.key, finding]));
+  const alerts = notifiedAlerts.flatMap(({ alert, findings: keys, labels, value }) => {
+    const fault = faultsByName.get(alert);
+    const findings = keys.flatMap((key) => byKey.get(key) ?? []);
+    return fault && findings.length > 0 ? resumeAlert({ fault, labels, value, findings }) : [];
+  });
+  return new Map(alerts.map((alert) => [keyOfSeries(alert), alert]));
 }
 
 function restoreResolvedAlerts(stored: StoredVerdict['endedAlerts'] = []): ResolvedAlerts {

@@ -142,6 +142,8 @@ const outageSchema = z.object({
   lost: z.array(z.string()),
 } satisfies Record<keyof StoredOutage, z.ZodType>);
 
+const alertFields = { alert: z.string(), labels: z.record(z.string(), z.string()) };
+
 const summary = { state: z.enum(verdictStates), sentence: text, sinceMs: time };
 
 const fileWith = (finding: z.ZodType) =>
@@ -160,14 +162,16 @@ const fileWith = (finding: z.ZodType) =>
     counts: optional(z.array(countSchema)),
     countedSinceMs: optional(time),
     outages: optional(z.object({ list: z.array(outageSchema), waits: z.array(z.tuple([z.string(), time])) })),
-    endedAlerts: optional(z.array(z.object({ alert: z.string(), labels: z.record(z.string(), z.string()), ending }))),
+    endedAlerts: optional(z.array(z.object({ ...alertFields, ending }))),
+    // Releases before 0.9 lack these two. `findings` has the keys, and `hiddenFindings` those that the verdict lacks.
+    notifiedAlerts: optional(z.array(z.object({ ...alertFields, value: z.number(), findings: z.array(z.string()) }))),
+    hiddenFindings: optional(z.array(finding)),
     recoveries: optional(z.array(z.object({ key: z.string(), subject, healthyMs: z.number() }))),
   });
 
 interface StoredAlert {
   readonly alert: string;
   readonly labels: Readonly<Record<string, string>>;
-  readonly ending: EndReason;
 }
 
 export interface StoredVerdict {
@@ -180,7 +184,11 @@ export interface StoredVerdict {
   readonly outages?:
     | { readonly list: readonly StoredOutage[]; readonly waits: readonly (readonly [key: string, sinceMs: number])[] }
     | undefined;
-  readonly endedAlerts?: readonly StoredAlert[] | undefined;
+  readonly endedAlerts?: readonly (StoredAlert & { readonly ending: EndReason })[] | undefined;
+  readonly notifiedAlerts?:
+    | readonly (StoredAlert & { readonly value: number; readonly findings: readonly string[] })[]
+    | undefined;
+  readonly hiddenFindings?: readonly DatedFinding[] | undefined;
   readonly recoveries?: readonly Recovery[] | undefined;
 }
 

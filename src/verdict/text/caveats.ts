@@ -42,11 +42,11 @@ export function listUnjudgedAlerts(input: CheckInput, notVerified: readonly NotV
   );
 }
 
-/** The headline if no finding affects the state. @param accepted describes the accepted outages */
+/** The headline if no finding affects the state. @param losses clauses about what is down nevertheless */
 export function describeWithoutFaults(
   { delivery, layers, limits }: CheckInput,
   alerts: readonly ActiveAlert[],
-  accepted?: string,
+  losses: readonly (string | undefined)[],
 ): string {
   const caveats: string[] = [];
   const unread = describeUnreadLayers(layers);
@@ -54,7 +54,7 @@ export function describeWithoutFaults(
   const scrapes = limits.isOff('AlertingInterrupted') ? undefined : delivery?.scrapes;
   if (scrapes === 'waiting') caveats.push('notifications need Prometheus, which has not scraped rackwatch yet');
   if (scrapes === 'unknown') caveats.push('no notification can arrive unless rackwatch runs and Prometheus scrapes it');
-  const problems = [accepted, describeAlerts(alerts)].filter(Boolean);
+  const problems = [...losses, describeAlerts(alerts)].filter(Boolean);
   if (problems.length > 0) return `${capitalized([...problems, ...caveats].join('; '))}.`;
   return caveats.length === 0 ? 'All is well.' : `No fault was found, but ${caveats.join(', and ')}.`;
 }

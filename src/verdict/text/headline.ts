@@ -33,7 +33,7 @@ export function describeIncidents(incidents: readonly Incident[]): { headline: s
   const coincident = first.coincident === silent ? undefined : first.coincident;
   const others = later.filter((incident) => incident !== silent && incident !== coincident);
   const isBroken = ({ state }: Incident) => state === 'broken';
-  const named = isBroken(first) ? others.filter(isBroken) : others.slice(0, MAX_OTHER_FAULTS);
+  const named = incidents.some(isBroken) ? others.filter(isBroken) : others.slice(0, MAX_OTHER_FAULTS);
   const clauses = new Set([
     ...first.otherOutages,
     ...(coincident?.otherOutages ?? []),
@@ -53,7 +53,8 @@ export function describeIncidents(incidents: readonly Incident[]): { headline: s
 }
 
 /** A silent server is only an outage if something shows that clients are affected, as in the history. */
-export const nameAccepted = ({ state }: Incident): string => `accepted ${state === 'broken' ? 'outage' : 'fault'}`;
+export const nameAccepted = ({ findings, state }: Incident): string =>
+  `accepted ${state === 'broken' || findings.some(({ work }) => work?.state === 'broken') ? 'outage' : 'fault'}`;
 
 /** `accepted outage: web/www is down`. Undefined without any. */
 export function describeAcceptedOutages([first, ...others]: readonly Incident[]): string | undefined {

@@ -6,6 +6,7 @@ import { createLimits } from '../../../src/checks/limits.ts';
 import { describeDelay } from '../../../src/cli/alerts/delays.ts';
 import { thingOf } from '../../../src/model/things.ts';
 import { type ActiveAlerts, listExposed, nextActiveAlerts } from '../../../src/verdict/alerts/lifecycle.ts';
+import { justStarted } from '../../../src/verdict/startup.ts';
 import { secondsOf } from '../../alerts/shipped.ts';
 
 /** The second in which rackwatch exposes the series of a finding that began at 0. */
@@ -25,6 +26,7 @@ function findExposure(fields: Partial<DatedFinding>, limits: CheckInput['limits'
       input: { ...input, nowMs: 1000 * seconds } as CheckInput,
       findings: [finding as DatedFinding],
       elapsedMs: 10_000,
+      startup: justStarted,
       outageSeverityByFinding: new Map(),
     }).active;
     if (listExposed(alerts).some(({ fault }) => fault.name === fields.check)) return seconds;

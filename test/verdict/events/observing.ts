@@ -24,6 +24,10 @@ export function observe(startMs = START_MS) {
           renderAt(url, observed, { ...evaluation, events: evaluator.records.latest?.events ?? [] }),
       };
     },
+    stepClock(stepMs: number) {
+      nowMs += stepMs;
+      evaluator.followClock(stepMs);
+    },
     async restart() {
       await evaluator.close();
       evaluator = start(stateFile);

@@ -30,7 +30,7 @@ export class HomeServer {
   nowMs = Date.parse('2027-01-01');
   verdict!: Verdict;
   readonly #stateFile = temporaryFile('state');
-  readonly #startMs = this.nowMs;
+  #startMs = this.nowMs;
   readonly #trace: Trace;
   #limits: Limits | undefined;
   readonly #changes = new Map<string, object>();
@@ -82,6 +82,14 @@ export class HomeServer {
     await this.#evaluator.close();
     this.nowMs += 60_000 * absentMinutes;
     this.#evaluator = start(this.#stateFile, undefined, [], this.#limits);
+  }
+
+  stepClock(minutes: number): void {
+    const stepMs = 60_000 * minutes;
+    this.nowMs += stepMs;
+    this.#startMs += stepMs;
+    this.#passedAtMs += stepMs;
+    this.#evaluator.followClock(stepMs);
   }
 
   /** Accepts all findings, or those of one thing, by default for a week. */

@@ -141,7 +141,7 @@ describe.each(releases)('%s', (release) => {
     const { after, serve } = play('crash');
     serve.read(listed(after));
     await serve.restart();
-    expect(serve.read(listed((cases['stop'] as RecordedCase).after)).verdict.sentence).toBe(WELL);
+    expect(serve.read(listed((cases['stop'] as RecordedCase).after)).verdict.state).toBe('ok');
   });
 
   test('a read in the middle of a reboot finds no fault', () => {

@@ -17,6 +17,7 @@ const bOffline = withCrashes([], { b: 'offline' });
 const silent: ObservedCluster = { lxd: [{ target: 'cluster', up: false, facts: {} }] };
 
 const refused = { failure: { step: 'connect', reason: 'fails', isRefused: true } } as const;
+const timedOut = { failure: { step: 'connect', reason: 'fails', isTimeout: true } } as const;
 const paused = ceph([], [], { health: { flags: ['pauserd', 'pausewr'] } });
 const missingPool = (more: object = {}) =>
   lxd({
@@ -49,7 +50,7 @@ const history =
 const blackout: ObservedCluster = {
   ...silent,
   ceph: [{ up: false, facts: {} }],
-  probes: withProbe({ results: [{ failure: { step: 'connect', reason: 'fails', isTimeout: true } }] }).probes,
+  probes: withProbe({ results: [timedOut] }).probes,
 };
 
 /** The OSDs of a dead server are seen three minutes after the server. */
@@ -101,7 +102,7 @@ export const clusterCases = {
   'incident.effectLead': (cluster) => {
     cluster.hold({ ...withProbe(), ...ceph() }, 60);
     cluster.hold({ ...withProbe(), ...ceph([4]) }, 120);
-    cluster.hold({ ...withProbe({ results: [{ ...refused, passedAtMs: cluster.nowMs }] }), ...ceph([4]) }, 60);
+    cluster.hold({ ...withProbe({ results: [{ ...timedOut, passedAtMs: cluster.nowMs }] }), ...ceph([4]) }, 60);
     const [incident] = cluster.evaluator.records.latest?.verdict.groups ?? [];
     cluster.note(`at the same time: ${incident?.coincident?.title ?? 'nothing'}`);
   },

@@ -2,7 +2,9 @@ import { awaitsFirstRead, type CheckInput } from '../../../checks/check.ts';
 import type { Finding } from '../../../checks/finding.ts';
 import { faultsByName } from '../../../checks/index.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../../model/cluster-view.ts';
-import { instancesByName } from '../../../model/index-of-instances.ts';
+import { allInstances, instancesByName } from '../../../model/index-of-instances.ts';
+import { listProbes } from '../../../model/probes/probes.ts';
+import { probeTargets } from '../../../model/probes/targets.ts';
 import { type Thing, thingOf } from '../../../model/things.ts';
 import { bmcFacts } from '../../../sources/bmc/facts.ts';
 import type { Availability } from './availability.ts';
@@ -46,9 +48,49 @@ export function isSeenWorking(
     case 'missing':
       return hasSeen({ source: first, target: second, kind: third, name: fourth });
     default:
-      return isRead(check, subject, input) && states.of(subject) !== 'off';
+      return isRead(check, subject, input) && !['off', 'unknown'].includes(states.of(subject));
   }
 }
+
+/** Whether a current and complete list lacks the thing. For other kinds, `isSeenWorking` can't tell that from a repair. */
+export function isSeenDeleted({ keys, kind }: Thing, input: CheckInput): boolean {
+  const { facts, hasSeen, targets, undiscovered = [] } = input;
+  if (targets.some(awaitsFirstRead)) return false;
+  const [first = '', second = '', third = '', fourth = ''] = keys;
+  switch (kind) {
+    case 'instance':
+    case 'nic':
+      return allInstances(facts) !== undefined && !instancesByName(facts).has(`${first}/${second}`);
+    case 'probe':
+      return (
+        allInstances(facts) !== undefined &&
+        !probeTargets(facts)?.some(({ name }) => name === first) &&
+        !listProbes(input).some(({ name }) => name === first)
+      );
+    case 'server':
+      return viewCluster(facts).members !== undefined && !listServerNames(input).includes(first);
+    case 'target':
+    case 'collector':
+      return (
+        !targets.some(({ source, target }) => source === first && target === second) &&
+        !undiscovered.some(({ name, source }) => source === first && name === second)
+      );
+    case 'missing':
+      return !hasSeen({ source: first, target: second, kind: third, name: fourth });
+    default:
+      return false;
+  }
+}
+
+const listServerNames = ({ facts, targets }: CheckInput): readonly string[] => [
+  ...(viewCluster(facts).members ?? []).map(({ name }) => name),
+  ...facts.of(bmcFacts).map((bmc) => bmc.facts.member || bmc.target),
+  ...targets.map(({ target }) => target),
+];
+
+/** The checks can't see the other faults of a thing that is out of service, or whose state is unknown. */
+export const hidesOtherFaults = ({ isOutOfService, state }: Finding): boolean =>
+  isOutOfService === true || state === 'unknown';
 
 /** These rule files have alerts about several sources. Each other file has the name of its source. */
 const sharedFiles: readonly string[] = ['hosts', 'insights', 'lxd', 'rackwatch'];

@@ -8,6 +8,9 @@ const isFault = ({ state }: DatedFinding): boolean => state !== 'info';
 
 const isAcceptedFault = (finding: DatedFinding): boolean => isFault(finding) && !affectsState(finding);
 
+/** Planned work or a maintenance lowers the state of an incident, but its instances and services are still down. */
+const hasStopped = ({ losses }: Incident): boolean => losses.some(({ condition }) => condition === 'planned');
+
 /** @param active the incidents of the findings that affect the state */
 export function addAcceptedIncidents(
   active: readonly Incident[],
@@ -18,6 +21,6 @@ export function addAcceptedIncidents(
   const accepted = listIncidents(findings, availability, isAcceptedFault);
   return {
     allIncidents: listIncidents(findings, availability, isFault),
-    acceptedOutages: groupIncidents(accepted.filter(isOutageIncident)),
+    acceptedOutages: groupIncidents(accepted.filter((incident) => isOutageIncident(incident) || hasStopped(incident))),
   };
 }

@@ -1,7 +1,7 @@
 import { awaitsFirstRead, type WatchedTarget } from '../../../checks/check.ts';
 import { type DatedFinding, findingKey, isWorse } from '../../../checks/finding.ts';
 import type { SplitThing } from '../../../checks/hardware/servers.ts';
-import { type Acceptance, type AcceptanceList, covers, isFaultOf, isInForce, revoked } from './acceptance.ts';
+import { type Acceptance, type AcceptanceList, covers, isInForce, revoked } from './acceptance.ts';
 import type { AcceptanceLines } from './files.ts';
 import { findByName } from './select.ts';
 
@@ -10,8 +10,7 @@ export interface Situation {
   readonly previousFindings: readonly DatedFinding[];
   readonly targets: readonly WatchedTarget[];
   readonly nowMs: number;
-  readonly isRebooting?: boolean;
-  /** The keys of the accepted outages that have been healthy for long enough. */
+  /** The keys of the acceptances that end, because their faults are over. */
   readonly recovered?: ReadonlySet<string>;
   readonly splitThings?: readonly SplitThing[];
 }
@@ -32,20 +31,11 @@ export function reconcileAcceptances(acceptances: AcceptanceList, situation: Sit
       .filter(({ key }) => acceptance.revision !== undefined || !acceptances.has(key))
       .map((successor) => inherit(acceptance, successor));
     entries.push(...inherited);
-    if (isOver(acceptance, situation)) entries.push(revoked(acceptance));
+    if (situation.recovered?.has(findingKey(acceptance))) entries.push(revoked(acceptance));
     scopes.push(...inherited, ...(isSameScope(settled, acceptance) ? [] : [settled]));
   }
   return { entries, scopes };
 }
-
-function isOver(acceptance: Acceptance, situation: Situation): boolean {
-  if (acceptance.endsAfterRecovery) return situation.recovered?.has(findingKey(acceptance)) === true;
-  return acceptance.endsWithFault === true && hasEnded(acceptance, situation);
-}
-
-/** A failed read keeps a finding, but before the first read and during a reboot it may be absent. */
-const hasEnded = (acceptance: Acceptance, { findings, isRebooting, targets }: Situation): boolean =>
-  !isRebooting && !targets.some(awaitsFirstRead) && !findings.some((finding) => isFaultOf(acceptance, finding));
 
 const isSameScope = (a: Acceptance, b: Acceptance): boolean =>
   (['state', 'items', 'unread', 'isReplaced'] as const).every(

@@ -1,16 +1,20 @@
 import type { CheckInput } from '../../../checks/check.ts';
-import { findingKey } from '../../../checks/finding.ts';
+import { type DatedFinding, findingKey } from '../../../checks/finding.ts';
+import { groupBy } from '../../../engine/list-at.ts';
 import { MINUTE_MS } from '../../../engine/units.ts';
 import { opaqueThing, type Thing } from '../../../model/things.ts';
 import { timing } from '../../../model/timing.ts';
-import { isSeenWorking } from '../../incidents/states/seen-working.ts';
+import { hidesOtherFaults, isSeenDeleted, isSeenWorking } from '../../incidents/states/seen-working.ts';
 import { allFindingsOf, type Verdict } from '../../incidents/verdict.ts';
-import { isFaultOf } from './acceptance.ts';
+import { type Acceptance, isFaultOf } from './acceptance.ts';
 
 /** A longer pause between two updates is not all observed time. */
 const MAX_STEP_MS = 15 * MINUTE_MS;
 
-/** The observed health of an accepted outage. The fault resets the count; missing data and restarts pause it. */
+/**
+ * The observed health of a thing whose acceptance ends with its fault. The fault resets the count; missing data and
+ * restarts pause it.
+ */
 export interface Recovery {
   /** The key of the accepted finding. */
   readonly key: string;
@@ -22,17 +26,33 @@ export interface Recovery {
 
 export type Recoveries = ReadonlyMap<string, Recovery>;
 
-/** The keys of the acceptances that can end. */
-export const listRecovered = (recoveries: Recoveries): ReadonlySet<string> =>
-  new Set(
-    [...recoveries.values()]
-      .filter(({ healthyMs }) => healthyMs >= timing.silence.endAfterHealthy)
-      .map(({ key }) => key),
-  );
+const listWatched = ({ acceptances = [] }: Verdict): readonly Acceptance[] =>
+  acceptances.filter(({ endsAfterRecovery, endsWithFault }) => endsAfterRecovery || endsWithFault);
+
+/** The keys of the acceptances that end. @param earlier the findings of the last update */
+export function listRecovered(
+  recoveries: Recoveries,
+  earlier: readonly DatedFinding[],
+  input: CheckInput,
+  verdict: Verdict,
+): ReadonlySet<string> {
+  const watched = listWatched(verdict);
+  const byThing = groupBy(watched.length > 0 ? allFindingsOf(verdict) : [], ({ thing }) => thing);
+  const isOver = (acceptance: Acceptance): boolean => {
+    const { healthyMs = 0, subject } = recoveries.get(findingKey(acceptance)) ?? {};
+    if (acceptance.endsAfterRecovery) return healthyMs >= timing.silence.endAfterHealthy;
+    const mayBeFault = (finding: DatedFinding) => isFaultOf(acceptance, finding) || hidesOtherFaults(finding);
+    if (byThing.get(acceptance.thing)?.some(mayBeFault)) return false;
+    const thing = subject ?? earlier.find((finding) => isFaultOf(acceptance, finding))?.subject;
+    const fault = { check: acceptance.check, subject: thing ?? opaqueThing(acceptance.thing) };
+    return isSeenWorking(fault, input, verdict) || isSeenDeleted(fault.subject, input);
+  };
+  return new Set(watched.filter(isOver).map(findingKey));
+}
 
 export function nextRecoveries(last: Recoveries, input: CheckInput, verdict: Verdict): Recoveries {
   const { nowMs } = input;
-  const watched = verdict.acceptances?.filter(({ endsAfterRecovery }) => endsAfterRecovery) ?? [];
+  const watched = listWatched(verdict);
   const findings = watched.length > 0 ? allFindingsOf(verdict) : [];
   const next = watched.map((acceptance): Recovery => {
     const key = findingKey(acceptance);

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { InstanceReader } from '../../../../src/protocols/lxd/instance-reader.ts';
 import type { LxdApi, Query } from '../../../../src/protocols/lxd/server.ts';
 import { readInstanceFacts } from '../../../../src/sources/lxd/collectors/instance-facts.ts';
-import { isUrgent } from '../../../../src/verdict/outages/triggers.ts';
+import { isUrgent } from '../../../../src/verdict/incidents/urgency.ts';
 import { observe, START_MS } from '../../../verdict/events/observing.ts';
 import { network } from '../../../verdict/guests.ts';
 import { lxd } from '../../../verdict/small-cluster.ts';
@@ -82,6 +82,7 @@ function startServer(initial: Partial<Guest> = {}, count = 1) {
       change({ ...changes, startedAtMs: nowMs });
       reader.invalidateList();
     },
+    stepClock: serving.stepClock,
     async restartRackwatch() {
       await serving.restart();
       reader = new InstanceReader();
@@ -131,6 +132,14 @@ test.each([
   expect(await server.states(615)).toEqual({ ok: 15, broken: 75 });
   server.change(BACK);
   expect(await server.states(60)).toEqual({ broken: 15, ok: 60 });
+});
+
+test.each([-3_600_000, 3_600_000])('a step of the clock by %d ms does not delay the fault', async (stepMs) => {
+  const server = await healthyServer();
+  server.change(LOST);
+  await server.scrape();
+  server.stepClock(stepMs);
+  expect(await server.states(600)).toEqual({ ok: 15, broken: 60 });
 });
 
 test.each([

@@ -70,12 +70,12 @@ describe('a healthy boot sends nothing extra', () => {
 });
 
 describe('what is still broken gets its own notification', () => {
-  test('a missing pool, even if rackwatch restarts meanwhile', async () => {
+  test('a missing pool, at once, and only once if rackwatch restarts afterwards', async () => {
     const home = rebooted();
     home.facts = missingPool;
-    home.pass(2);
+    expect(home.pass(2)).toEqual([matching(/^critical: the storage pool local of a cannot be used/)]);
     await home.restartRackwatch();
-    expect(home.pass(8)).toEqual([matching(/^critical: the storage pool local of a cannot be used/), UNPROVEN]);
+    expect(home.pass(8)).toEqual([UNPROVEN]);
   });
 
   test('a bridge, with its error', () => {
