@@ -1,0 +1,14 @@
+import { test } from 'vitest';
+import { checkHistories, checkHistory, type TimedStep } from '../../verdict/histories/history.ts';
+
+test('generated histories on one server', () => checkHistories(false, 8));
+
+test('generated histories on a cluster', () => checkHistories(true, 8));
+
+// biome-ignore format: one history per entry
+test.each<[string, boolean, TimedStep[]]>([
+  ['the only server dies a minute after a crash', false, [['web crashes', 1], ['a dies', 14]]],
+  ['the only server dies a minute after its service', false, [['the port closes', 1], ['a dies', 14]]],
+  ['the only server dies just after a crash', false, [['web crashes', 0.5], ['a dies', 14]]],
+  ['an outage outlasts the acceptance of its other instance', true, [['git crashes', 0.25], ['web crashes', 0.5], ['fault 0 is accepted with the button', 7], ['a dies', 0.25], ['git is started', 4]]],
+])('%s', (_, isCluster, steps) => checkHistory(isCluster, steps));

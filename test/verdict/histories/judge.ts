@@ -1,0 +1,129 @@
+import { MINUTE_MS } from '../../../src/engine/units.ts';
+import { PUBLIC } from '../probes/cluster.ts';
+import type { Message } from './pager.ts';
+import { instanceNames, SITE, type World } from './world.ts';
+
+/* The judge only knows the simulated truth, what the owner has done, and what the owner sees. */
+
+/** The longest documented way to a notification is that of a requested stop, here with a restart of rackwatch in it. */
+const NOTIFIES_AFTER_MS = 12 * MINUTE_MS;
+
+/** A closing message comes this long after the end at most, if rackwatch restarts in between. */
+const CLOSES_AFTER_MS = 10 * MINUTE_MS;
+
+/** One read shows that a thing works. */
+const SEEN_AFTER_MS = 30_000;
+
+export interface Silence {
+  readonly kind: 'accepted' | 'planned';
+  /** The ids of the things, or `everything`. */
+  readonly things: readonly string[];
+  untilMs: number;
+  /** It ends once its things have worked for this time. */
+  readonly endsAfterMs?: number;
+}
+
+export class Judge {
+  readonly violations: string[] = [];
+  readonly #world: World;
+  readonly #silences = new Set<Silence>();
+  /** These times only count while rackwatch runs, and ignore steps of the clock. */
+  #elapsedMs = 0;
+  readonly #lastDownMs = new Map<string, number>();
+  readonly #lastUpMs = new Map<string, number>();
+  readonly #lastSilencedMs = new Map<string, number>();
+  /** Since when a thing has been down without a notification or a silence. */
+  readonly #unreportedSinceMs = new Map<string, number>();
+
+  constructor(world: World) {
+    this.#world = world;
+  }
+
+  /** An acceptance ends for each thing by itself. */
+  addSilence(silence: Silence): void {
+    for (const thing of silence.things) this.#silences.add({ ...silence, things: [thing] });
+  }
+
+  endPlannedWork(): void {
+    for (const silence of this.#silences) if (silence.kind === 'planned') this.#silences.delete(silence);
+  }
+
+  observe(seen: { headline: string; messages: readonly Message[]; open: readonly Message[] }, stepMs: number): void {
+    this.#elapsedMs += stepMs;
+    const down = this.#world.listDown();
+    this.#followTruth(down);
+    // The cluster needs 20 s to miss a member.
+    const lost = down.filter((thing) => !thing.startsWith('server.'));
+    if (lost.length > 0 && seen.headline.startsWith('All is well')) this.#report(`"All is well" without ${lost}`);
+    for (const message of seen.messages)
+      if (message.reason === undefined) this.#judgeOpening(message, down);
+      else this.#judgeClosing(message, message.reason);
+    for (const thing of this.#listThings()) this.#judgeLasting(thing, down, seen.open);
+  }
+
+  #listThings(): readonly string[] {
+    const servers = this.#world.members.map((member) => `server.${member}`);
+    return [...servers, ...instanceNames.map((name) => `instance.p.${name}`), SITE];
+  }
+
+  #followTruth(down: readonly string[]): void {
+    for (const thing of this.#listThings())
+      (down.includes(thing) ? this.#lastDownMs : this.#lastUpMs).set(thing, this.#elapsedMs);
+    for (const silence of this.#silences) {
+      const { endsAfterMs = Number.POSITIVE_INFINITY, kind, things, untilMs } = silence;
+      const isOver = things.every((thing) => this.#ageOf(this.#lastDownMs, thing) > endsAfterMs + SEEN_AFTER_MS);
+      if (isOver) this.#silences.delete(silence);
+      // A clock that steps back revives a silence.
+      if (untilMs <= this.#world.nowMs) continue;
+      for (const thing of this.#listThings())
+        if (things.some((silenced) => silenced === 'everything' || this.#world.listNeeded(thing).includes(silenced)))
+          this.#lastSilencedMs.set(`${kind} ${thing}`, this.#elapsedMs);
+    }
+  }
+
+  #ageOf(times: ReadonlyMap<string, number>, key: string): number {
+    return this.#elapsedMs - (times.get(key) ?? Number.NEGATIVE_INFINITY);
+  }
+
+  /** The things that a message is about. Without a name, it is about the silence of the only server. */
+  #listSubjects({ id, text }: Message): readonly string[] {
+    const words = `${id} ${text}`;
+    const server = /^(?:server\.|Member\w+ )(\w)$/.exec(id)?.[1] ?? (/^(target|cluster)/i.test(id) ? 'a' : '');
+    if (server) return [`server.${server}`];
+    const named = instanceNames.filter((name) => new RegExp(`\\b${name}\\b`).test(words));
+    return [...named.map((name) => `instance.p.${name}`), ...(words.includes(PUBLIC) ? [SITE] : [])];
+  }
+
+  #judgeOpening(message: Message, down: readonly string[]): void {
+    if (!this.#listSubjects(message).some((thing) => down.includes(thing)))
+      this.#report(`a notification without a fault: ${message.id}: ${message.text}`);
+  }
+
+  #judgeClosing(message: Message, reason: string): void {
+    const subjects = this.#listSubjects(message);
+    const wasRecently = (times: ReadonlyMap<string, number>, prefix = '') =>
+      subjects.some((thing) => this.#ageOf(times, prefix + thing) <= CLOSES_AFTER_MS);
+    const isTrue = /^accepted/i.test(reason)
+      ? wasRecently(this.#lastSilencedMs, 'accepted ')
+      : /planned/i.test(reason)
+        ? wasRecently(this.#lastSilencedMs, 'planned ')
+        : !/^repaired/i.test(reason) || wasRecently(this.#lastUpMs);
+    if (!isTrue) this.#report(`a false reason, "${reason}": ${message.id}: ${message.text}`);
+  }
+
+  /** The notification of a thing that it needs is enough, while that is down too. */
+  #judgeLasting(thing: string, down: readonly string[], open: readonly Message[]): void {
+    const causes = this.#world.listNeeded(thing).filter((needed) => down.includes(needed));
+    const isReported = open.some((message) => this.#listSubjects(message).some((subject) => causes.includes(subject)));
+    const isSilenced = ['accepted', 'planned'].some(
+      (kind) => this.#ageOf(this.#lastSilencedMs, `${kind} ${thing}`) === 0,
+    );
+    if (!down.includes(thing) || isReported || isSilenced) this.#unreportedSinceMs.set(thing, this.#elapsedMs);
+    else if (this.#ageOf(this.#unreportedSinceMs, thing) > NOTIFIES_AFTER_MS)
+      this.#report(`no notification for ${thing}`);
+  }
+
+  #report(violation: string): void {
+    if (!this.violations.includes(violation)) this.violations.push(violation);
+  }
+}
