@@ -16,8 +16,8 @@ export const featureWarnings: readonly string[] = [
 ];
 const featureWarning = new RegExp(`^(${featureWarnings.join('|')})$`);
 
-/** They fail for a mistyped command, and each day on a server without access to the internet. */
-const minorOperations = ['Executing command', 'Showing console', 'Updating instance types'];
+/** A console fails with its client, and the update fails each day on a server without access to the internet. */
+const minorOperations = ['Showing console', 'Updating instance types'];
 
 /** Failed operations, warnings, changes and unrequested stops of LXD or Incus. */
 export const lxdMessages = (facts: FactsView): readonly Message[] =>

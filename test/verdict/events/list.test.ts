@@ -58,7 +58,7 @@ test('a warning about the whole of Ceph does not explain the error of an OSD', (
 });
 
 test('a flood has a limit, and displaces no error', () => {
-  const flood = Array.from({ length: 400 }, (_, n) => failure('Executing command', `e${n}`, { at: START_MS + n }));
+  const flood = Array.from({ length: 400 }, (_, n) => failure('Showing console', `e${n}`, { at: START_MS + n }));
   const { events, unexplainedErrors } = observe().read(withFailures(backup('x'.repeat(4000)), ...flood));
   expect([events.length, unexplainedErrors]).toEqual([21, 1]);
   expect(Math.max(...events.map(({ text }) => text.length))).toBe(500);

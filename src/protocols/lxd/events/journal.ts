@@ -120,6 +120,8 @@ export class Journal {
 
   /** LXD can send the end of an operation twice. */
   #addFailure(failure: Failure): void {
+    // A probe in an instance without curl fails like a mistyped command each minute, and would push out all others.
+    if (failure.description === 'Executing command') return;
     if (this.failures.some(({ at, id }) => id === failure.id && Math.abs(at - failure.at) < 1000)) return;
     const isNew = failure.entity !== undefined && this.#isNew.get(keyOf(failure.entity)) === true;
     this.failures = [...this.failures.slice(1 - MAX_FAILURES), { ...failure, isNew }];
