@@ -447,6 +447,29 @@ groups:
           fault_period: *insights-fault_period-3
           end_reason: *insights-end_reason-3
 
+      # Fires when: An instance has had no answer from any of its URLs, three times in a row.
+      # Delay: 5m. Key: InternetUnreachable.for
+      - alert: InternetUnreachable
+        expr: insights:rackwatch_alert:merged{alertname="InternetUnreachable"}
+        for: 5m # longer than three rounds of its probes, after which an outage reports it
+        keep_firing_for: 3m
+        labels: { severity: warning, component: services }
+        annotations:
+          summary: "{{ reReplaceAll \"(^| )default/\" \"$1\" $labels.name }} can't reach the internet"
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InternetUnreachable', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            No URL answers the requests from inside {{ reReplaceAll "(^| )default/" "$1" $labels.name }}. On its server, check the default route, the DNS,
+            ip_forward, the NAT rules and the firewall.
+          runbook_url: /runbooks/InternetUnreachable.md
+          dashboard_url: /d/rackwatch-probes
+          dashboard_panel: "59633" # Faults
+          verdict: *insights-verdict
+          last_seen: *insights-last_seen
+          last_seen_local: *insights-last_seen_local
+          fault_period: *insights-fault_period
+          end_reason: *insights-end_reason
+
       # Fires when: A probe has failed in two rounds in a row, and no fault has cut its path.
       # Delay: 3m. Key: ProbeFailing.for
       - alert: ProbeFailing

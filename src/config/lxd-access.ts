@@ -52,5 +52,5 @@ export const hasCredentials = ({ certificate, endpoints = [], token, token_file 
 const MAX_BODY_BYTES = 16 * 2 ** 20;
 
 /** Creates a client that finds instances or runs commands in them. @throws if a certificate cannot be read */
-export const openCluster = (access: LxdAccess): LxdCluster =>
-  new LxdCluster({ ...loadHttpOptions(access), endpoints: access.endpoints ?? [], maxBodyBytes: MAX_BODY_BYTES });
+export const openCluster = (access: LxdAccess, maxBodyBytes = MAX_BODY_BYTES): LxdCluster =>
+  new LxdCluster({ ...loadHttpOptions(access), endpoints: access.endpoints ?? [], maxBodyBytes });

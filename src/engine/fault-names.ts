@@ -127,6 +127,7 @@ export type FaultName =
   | 'InstanceStartsAtBoot'
   | 'InstanceStopUnexplained'
   | 'InstanceWithoutDestination'
+  | 'InternetUnreachable'
   | 'JoinIncomplete'
   | 'LeaderUnstable'
   | 'LinkBusy'

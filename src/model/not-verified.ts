@@ -12,6 +12,7 @@ import {
   targetsNotVerified,
 } from './not-verified/sources.ts';
 import { suppliesNotVerified } from './not-verified/supplies.ts';
+import { internetNotVerified } from './probes/internet.ts';
 import { probesNotVerified } from './probes/probes.ts';
 import { sitesNotVerified } from './probes/sites.ts';
 
@@ -27,6 +28,7 @@ const listers: readonly ((facts: FactsView, hasSeen: HasSeen) => readonly NotVer
   targetsNotVerified,
   probesNotVerified,
   sitesNotVerified,
+  internetNotVerified,
   bridgeDnsNotVerified,
 ];
 

@@ -45,5 +45,7 @@ export const statusOfLook = (look: Look, healthy: string) => ({
   word: isFine(look) ? healthy : wordOf(look).toLowerCase(),
 });
 
-export const isOfProbes = ({ part, subject: { keys, kind } }: DatedFinding): boolean =>
-  kind === 'probe' || (keys[0] === 'probes' && kind === (part === 'watching' ? 'collector' : 'target'));
+export const isOfProbes = ({ check, part, subject: { keys, kind } }: DatedFinding): boolean =>
+  kind === 'probe' ||
+  check === 'InternetUnreachable' ||
+  (keys[0] === 'probes' && kind === (part === 'watching' ? 'collector' : 'target'));

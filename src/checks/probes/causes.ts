@@ -3,6 +3,7 @@ import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { dnsOfPort } from '../../model/bridge-dns.ts';
 import { isRunning } from '../../model/cluster-view.ts';
+import { instancesByName } from '../../model/index-of-instances.ts';
 import { networkOfNic } from '../../model/index-of-networks.ts';
 import { isIdle } from '../../model/instances.ts';
 import {
@@ -14,6 +15,7 @@ import {
 } from '../../model/paths/from-client.ts';
 import type { PathFaults, Step } from '../../model/paths/path.ts';
 import { pathsToDisks } from '../../model/paths/to-disks.ts';
+import { networkNameOf } from '../../model/probes/internet.ts';
 import { listProbes, type PlacedProbe } from '../../model/probes/probes.ts';
 import { mappingsOf } from '../../model/probes/published.ts';
 import { servedCertificateThing } from '../../model/served-certificates.ts';
@@ -155,6 +157,7 @@ function listSuspects(evidence: Evidence, probe: PlacedProbe, episode: readonly 
       ...(isAlone ? about(instanceThing(instance)) : []),
       ...ofSteps(stepsToInstance(facts, probe, instance, paths)),
       ...(mayBeNetwork(probe) ? [] : outagesOfResolvers(evidence, instance)),
+      ...(probe.failure?.isRefused ? [] : outagesOfWayOut(evidence, instance)),
     ];
     return own.filter(isOnWay).filter(isSuspect);
   });
@@ -170,6 +173,15 @@ const outagesOfResolvers = ({ about, facts }: Evidence, instance: InstanceFacts)
   instance.nics
     .flatMap((nic) => dnsOfPort(facts, { instance, network: networkOfNic(facts, instance, nic) }))
     .flatMap((server) => about(dnsThing(server)).filter(isOutage));
+
+/** What keeps a neighbour on its network from the internet, such as a firewall or a dead dnsmasq, also stops a site. */
+function outagesOfWayOut({ facts, findings }: Evidence, instance: InstanceFacts): readonly Finding[] {
+  const network = networkNameOf(instance);
+  return findings.filter(({ check, member, name }) => {
+    const neighbour = check === 'InternetUnreachable' && member === instance.member && instancesByName(facts).get(name);
+    return neighbour && network !== undefined && networkNameOf(neighbour) === network;
+  });
+}
 
 function faultsOfStep({ about, affecting }: Evidence, { fault, needs = [], things = [] }: Step): readonly Finding[] {
   const ofThings = [...things, ...needs].flatMap((thing) => [...about(thing), ...(affecting.get(thing.id) ?? [])]);

@@ -4,6 +4,7 @@ import { defineFault, mutedInMaintenance } from '../definition.ts';
 import { ifItRepeats } from '../delay-rules.ts';
 import { cluster, delay, template } from '../template.ts';
 import { findCutOffProbes, findProbeFaults, inALaterRound, lacksProbe, maxLosses } from './faults.ts';
+import { internetUnreachable } from './internet.ts';
 
 const alert = { file: 'insights', component: 'services', sources: ['probes'] } as const;
 const check = { part: 'services', find: findProbeFaults, lacksInput: lacksProbe } as const;
@@ -88,4 +89,11 @@ const probesCutOff = defineFault({
   },
 });
 
-export const probeFaults: readonly FaultDefinition[] = [probeFailing, probePathCut, probeLosingRequests, probesCutOff];
+/** The other probes take `InternetUnreachable` as a cause, so it comes first. */
+export const probeFaults: readonly FaultDefinition[] = [
+  internetUnreachable,
+  probeFailing,
+  probePathCut,
+  probeLosingRequests,
+  probesCutOff,
+];

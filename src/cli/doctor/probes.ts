@@ -1,3 +1,4 @@
+import { describeUrlResult, listInternetResults } from '../../model/probes/internet.ts';
 import type { ProbeCondition, ProbeInput } from '../../model/probes/probes.ts';
 import { listProbes, listUnprobed, reasonOf } from '../../model/probes/probes.ts';
 import { caveatOf, totalSeconds } from '../../sources/probes/facts.ts';
@@ -30,6 +31,16 @@ export const reportProbes = (input: ProbeInput): readonly ProbeReport[] => [
     took_seconds: probe.failure ? null : Math.round(1000 * totalSeconds(probe)) / 1000,
     line_to_add: null,
   })),
+  ...listInternetResults(input.facts).flatMap(({ instance, results }) =>
+    results.map((result) => ({
+      name: `${result.url} from ${instance}`,
+      result: result.failure ? ('fails' as const) : ('passes' as const),
+      step: result.failure ?? null,
+      reason: describeUrlResult(result),
+      took_seconds: null,
+      line_to_add: null,
+    })),
+  ),
   ...listUnprobed(input).map(({ line = null, name, obstacle = null }) => ({
     name,
     result: 'not_probed' as const,

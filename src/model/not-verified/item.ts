@@ -10,6 +10,7 @@ export type InputName =
   | 'guest-agent'
   | 'host-memory'
   | 'host-resources'
+  | 'internet-probe'
   | 'ip-forwarding'
   | 'memory-cgroup'
   | 'node-cpu'

@@ -9,6 +9,14 @@ interface ExecOperation {
   readonly metadata?: { readonly return?: number; readonly output?: Readonly<Record<string, string>> | null } | null;
 }
 
+/** Fields of the request, which replace the defaults: root, and recorded output. */
+export interface GuestOptions {
+  readonly user?: number;
+  readonly group?: number;
+  readonly environment?: Readonly<Record<string, string>>;
+  readonly 'record-output'?: false;
+}
+
 const STATUS_RUNNING = 103;
 const STATUS_SUCCESS = 200;
 /** Exit status of shells and LXD for a missing program. */
@@ -32,13 +40,16 @@ export class LxdExec {
   }
 
   /** Waits without a time limit until the program has ended. @throws SourceError */
-  async run(argv: readonly string[]): Promise<{ code: number; stdout: string; stderr: string }> {
+  async run(
+    argv: readonly string[],
+    options: GuestOptions = {},
+  ): Promise<{ code: number; stdout: string; stderr: string }> {
     // The POST request cannot be retried, so a GET request first makes a reachable member the preferred endpoint.
     await this.#cluster.topology(requestTimeout()).catch(() => undefined);
     const { error, operation } = await this.#send({
       method: 'POST',
-      path: this.#withProject(`/1.0/instances/${encodeURIComponent(this.#target.instance)}/exec`),
-      body: { command: argv, 'record-output': true, interactive: false, 'wait-for-websocket': false },
+      path: this.#withProject(`${this.#instancePath}/exec`),
+      body: { command: argv, 'record-output': true, interactive: false, 'wait-for-websocket': false, ...options },
     });
     if (operation === undefined)
       throw new SourceError('protocol', `${this.#cluster.title}: ${error ?? 'the response has no operation'}`);
@@ -50,6 +61,16 @@ export class LxdExec {
       for (const path of [stdout, stderr])
         if (path) await this.#send({ method: 'DELETE', path: this.#withProject(path) }).catch(() => undefined);
     }
+  }
+
+  /** The status of the instance, such as `Running`. @throws SourceError */
+  async readStatus(): Promise<string | undefined> {
+    const query = { project: this.#target.project };
+    return (await this.#cluster.get<{ status?: string }>(this.#instancePath, requestTimeout(), query)).status;
+  }
+
+  get #instancePath(): string {
+    return `/1.0/instances/${encodeURIComponent(this.#target.instance)}`;
   }
 
   /** @param path URL path of the operation, with a query string if the request was forwarded to another member */

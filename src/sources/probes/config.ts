@@ -2,11 +2,13 @@ import { isIP } from 'node:net';
 import { domainToASCII } from 'node:url';
 import * as z from 'zod';
 import { checkAccess, passwordKeys, serverNameKey, serverTrustKeys, tokenKeys } from '../../config/http-access.ts';
+import { lxdAccessSchema } from '../../config/instance-rules.ts';
 import { secretFile } from '../../config/secret.ts';
+import { groupBy } from '../../engine/list-at.ts';
 import { plainText } from '../../engine/plain-text.ts';
 import { normalizeHost } from '../../protocols/address.ts';
 import { describeInvalidUrl, WebUrl } from '../../protocols/http/web-url.ts';
-import { MAX_PROBES, type Protocol } from './facts.ts';
+import { MAX_PROBES, MAX_PROBING_INSTANCES, type Protocol } from './facts.ts';
 
 const isSocketUrl = (text: string): boolean => /^(tcp|tls):\/\/[^/?#@]+:[1-9]\d*\/?$/i.test(text) && URL.canParse(text);
 
@@ -59,6 +61,14 @@ const probe = z.strictObject({
     .optional()
     .describe('Address to connect to, instead of that of the name in the URL.'),
   family: z.enum(['ipv4', 'ipv6']).optional().describe('Only use this IP family. By default, either one is enough.'),
+  from: z
+    .string()
+    .regex(/^([^\s/]+\/)?[a-z\d][a-z\d-]*$/i, 'expected the name of an instance, such as web1 or PROJECT/web1')
+    .transform((name) => (name.includes('/') ? name : `default/${name}`))
+    .optional()
+    .describe(
+      'Instance whose way to the internet is tested with this URL: `web1` or `PROJECT/web1`. Each needs two URLs.',
+    ),
   ...tlsKeys,
   ...httpKeys,
 });
@@ -83,6 +93,10 @@ export function nameOfProbe({ address, family, name, url: text }: ProbeConfig): 
 /** Rejects keys that would have no effect. */
 function checkProbe(config: ProbeConfig, context: z.core.$RefinementCtx): void {
   const report = (key: string, message: string) => context.addIssue({ code: 'custom', path: [key], message });
+  if (config.from) {
+    checkInternetProbe(config, report);
+    return;
+  }
   const { host, protocol } = partsOfUrl(config);
   for (const key of Object.keys(httpKeys))
     if (key in config && !protocol.startsWith('http')) report(key, 'needs a URL with http:// or https://');
@@ -94,10 +108,65 @@ function checkProbe(config: ProbeConfig, context: z.core.$RefinementCtx): void {
     report('family', `the address is one of IPv${version}`);
 }
 
+function checkInternetProbe({ from: _, url, ...others }: ProbeConfig, report: (key: string, message: string) => void) {
+  if (typeof url === 'string')
+    report('url', 'a probe with from needs http:// or https://, because it uses curl or wget');
+  else if (url.hasSecret)
+    report(
+      'url',
+      'a probe with from must have no login or query: the instance and the events of its server show the URL',
+    );
+  for (const key of Object.keys(others)) report(key, `cannot be used with from: ${explainUnused(key)}`);
+}
+
+function explainUnused(key: string): string {
+  if (key in tlsKeys) return 'this probe tests the way out, and verifies no certificate';
+  if (key === 'status' || key === 'text') return 'any answer proves that the way out works';
+  if (key in httpKeys) return 'no secret is passed into an instance';
+  return key === 'name'
+    ? 'the probe is named after its instance'
+    : 'the instance resolves the name and chooses the address';
+}
+
+/** By `PROJECT/NAME`. */
+export function listUrlsByInstance(configs: readonly ProbeConfig[]): ReadonlyMap<string, readonly string[]> {
+  const byInstance = groupBy(
+    configs.filter(({ from }) => from),
+    ({ from = '' }) => from,
+  );
+  return new Map(
+    [...byInstance].map(([from, same]) => [from, [...new Set(same.map(({ url }) => new URL(String(url)).href))]]),
+  );
+}
+
+const MAX_URLS_OF_INSTANCE = 4;
+
+function checkInstances(
+  { lxd, targets }: { lxd?: unknown; targets: readonly ProbeConfig[] },
+  context: z.core.$RefinementCtx,
+) {
+  const report = (path: readonly (string | number)[], message: string) =>
+    context.addIssue({ code: 'custom', path: [...path], message });
+  const urlsByInstance = listUrlsByInstance(targets);
+  if (urlsByInstance.size > 0 && !lxd)
+    report(['lxd'], 'missing: a probe with from needs a connection that may exec in its instance');
+  if (urlsByInstance.size > MAX_PROBING_INSTANCES)
+    report(['targets'], `probes run in more than ${MAX_PROBING_INSTANCES} instances`);
+  for (const [instance, urls] of urlsByInstance) {
+    const path = ['targets', targets.findIndex(({ from }) => from === instance), 'from'];
+    if (new Set(urls.map((url) => new URL(url).hostname)).size < 2)
+      report(
+        path,
+        `${instance} needs a second probe with an unrelated host, so that the failure of one site is no alarm`,
+      );
+    if (urls.length > MAX_URLS_OF_INSTANCE) report(path, `${instance} has more than ${MAX_URLS_OF_INSTANCE} URLs`);
+  }
+}
+
 function checkNames(configs: readonly ProbeConfig[], context: z.core.$RefinementCtx): void {
-  const names = configs.map(nameOfProbe);
+  const names = configs.map((config) => (config.from ? undefined : nameOfProbe(config)));
   for (const [index, name] of names.entries())
-    if (names.indexOf(name) < index)
+    if (name !== undefined && names.indexOf(name) < index)
       context.addIssue({
         code: 'custom',
         path: [index],
@@ -131,6 +200,7 @@ export const probesConfig = z
       .superRefine(checkNames, ifValid)
       .default([])
       .describe('Services to test: a URL, or a mapping with `url`.'),
+    lxd: lxdAccessSchema('It needs the right to exec in the instances that `from` names.'),
     derived: z
       .boolean()
       .default(false)
@@ -150,5 +220,6 @@ export const probesConfig = z
     message: 'list a URL, or set derived: true',
     path: ['targets'],
   })
+  .superRefine(checkInstances, ifValid)
   .describe('Probes: tests of services by HTTP, TCP and TLS, as a client sees them.');
 export type ProbesConfig = z.output<typeof probesConfig>;

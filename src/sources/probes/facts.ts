@@ -8,6 +8,9 @@ export { matchesWildcard } from '../../protocols/wildcard.ts';
 /** The limit applies to the configured and to the derived probes separately. */
 export const MAX_PROBES = 250;
 
+/** Each of them costs its server a process for each URL and minute. */
+export const MAX_PROBING_INSTANCES = 25;
+
 /** A loss counts for `kept` rounds, and all are forgotten after `clean` rounds without one. */
 export const LOSS_ROUNDS = { kept: 40, clean: 15 };
 
@@ -45,7 +48,31 @@ export interface ProbeResult extends ProbeTarget, Readonly<Attempt> {
   readonly mayLackLosses?: boolean;
 }
 
+export interface UrlResult {
+  readonly url: string;
+  readonly failure?: 'resolve' | 'connect' | undefined;
+  readonly hasPassed: boolean;
+}
+
+/** Why a probe can't run in its instance. `unread`: the server has not said what became of the request. */
+export interface Obstacle {
+  readonly kind: 'stopped' | 'deleted' | 'program' | 'rights' | 'unread';
+  readonly reason: string;
+}
+
+/** The last round of the probes that run in one instance. */
+export interface InternetResult {
+  /** `PROJECT/NAME` */
+  readonly instance: string;
+  /** Empty if it has an `obstacle`. */
+  readonly results: readonly UrlResult[];
+  /** The number of rounds in a row in which no URL has answered. */
+  readonly failedRounds: number;
+  readonly obstacle?: Obstacle;
+}
+
 export interface ProbesFacts {
+  readonly internet: readonly InternetResult[];
   readonly results: readonly ProbeResult[];
   /** How much older than the facts their first request is. */
   readonly roundSeconds: number;

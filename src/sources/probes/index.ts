@@ -1,10 +1,15 @@
 import { setMaxListeners } from 'node:events';
+import { openCluster } from '../../config/lxd-access.ts';
 import { defineSource, type OpenSource, type TargetSettings, type TargetSpec } from '../../engine/source.ts';
+import { LxdExec } from '../../protocols/lxd/exec.ts';
 import { attempt } from '../../protocols/probe/attempt.ts';
+import { LIMIT_SECONDS } from '../../protocols/probe/guest-programs.ts';
 import { type Network, systemNetwork } from '../../protocols/probe/network.ts';
+import { internet, waitForRounds } from './collectors/internet.ts';
 import { type ProbeGroup, results, shareOf } from './collectors/results.ts';
-import { type ProbesConfig, probesConfig } from './config.ts';
+import { listUrlsByInstance, type ProbesConfig, probesConfig } from './config.ts';
 import type { ProbesFacts, ProbeTarget } from './facts.ts';
+import { InternetProbe } from './internet-probe.ts';
 import { Probe, type Send } from './probe.ts';
 import { planConfigured, planDerived } from './requests.ts';
 
@@ -20,7 +25,7 @@ export const probesOn = (network: Network) =>
     configSchema: probesConfig,
     defaults: { min_age: '30s', timeout: '30s' },
     open: (config) => open(config, network),
-    collectors: [results],
+    collectors: [results, internet],
   });
 
 export const probes = probesOn(systemNetwork);
@@ -34,16 +39,21 @@ function open(config: ProbesConfig & TargetSettings, network: Network): OpenSour
   };
   const group = (name: string, list: readonly Probe[]): TargetSpec<ProbeGroup> => {
     const client: ProbeGroup = { probes: list, send };
-    return { name, background: true, client, isEmpty: () => client.probes.length === 0 };
+    return { name, scope: 'host', background: true, client, isEmpty: () => client.probes.length === 0 };
   };
   const configured = group(
     'configured',
-    config.targets.map((target) => new Probe(planConfigured(target))),
+    config.targets.filter(({ from }) => !from).map((target) => new Probe(planConfigured(target))),
   );
+  const inside = openInternetProbes(config, send);
   const names = new Set(configured.client.probes.map(({ plan }) => plan.target.name));
   let [derived, isListed] = [group('derived', []), false];
   return {
-    targets: () => [...(names.size > 0 ? [configured] : []), ...(config.derived ? [derived] : [])],
+    targets: () => [
+      ...(names.size > 0 ? [configured] : []),
+      ...(config.derived ? [derived] : []),
+      ...(inside ? [inside.target] : []),
+    ],
     setTargets(targets: readonly ProbeTarget[]) {
       const known = new Map(derived.client.probes.map((probe) => [JSON.stringify(probe.plan.target), probe]));
       const list = targets
@@ -56,6 +66,31 @@ function open(config: ProbesConfig & TargetSettings, network: Network): OpenSour
       else derived.client.probes = list;
       return isFirst;
     },
-    close: async () => closing.abort(),
+    async close() {
+      closing.abort();
+      await inside?.close();
+    },
+  };
+}
+
+/** The limit for each response of the server, and so for the output of a program in an instance. */
+const MAX_RESPONSE_BYTES = 2 ** 18;
+
+function openInternetProbes(config: ProbesConfig, send: Send) {
+  const urlsByInstance = listUrlsByInstance(config.targets);
+  if (!config.lxd || urlsByInstance.size === 0) return undefined;
+  const cluster = openCluster(config.lxd, MAX_RESPONSE_BYTES);
+  const fromInstances = [...urlsByInstance].map(([from, urls]) => {
+    const [project = '', instance = ''] = from.split('/');
+    return new InternetProbe(from, urls, new LxdExec(cluster, { project, instance }));
+  });
+  const client = { probes: [], send, fromInstances };
+  return {
+    target: { name: 'internet', scope: 'internet', background: true, client },
+    async close() {
+      // Only a request that has ended can delete its output on the server.
+      await waitForRounds(fromInstances, 1000 * (2 * LIMIT_SECONDS + 1));
+      await cluster.close();
+    },
   };
 }

@@ -3,6 +3,7 @@ import { UPTIME_DAYS } from '../../archive/uptime-recorder.ts';
 import { enumerate, plural } from '../../checks/finding.ts';
 import { probeTitle } from '../../checks/probes/titles.ts';
 import type { SourceSettings } from '../../engine/source.ts';
+import { listInternetResults } from '../../model/probes/internet.ts';
 import { listUnprobed, type ProbeCondition } from '../../model/probes/probes.ts';
 import { servedCertificateThing } from '../../model/served-certificates.ts';
 import { inWordsOf } from '../../report/words.ts';
@@ -20,6 +21,7 @@ import { NO_UPTIME, Uptime, uptimeLegend } from '../components/uptime.tsx';
 import type { Page, View } from '../context.ts';
 import { isOfProbes } from '../looks.ts';
 import { entryColumns } from '../tables/entries.tsx';
+import { internetColumns } from '../tables/internet.tsx';
 import {
   describePublication,
   type ProbeRow,
@@ -119,6 +121,13 @@ export const probes: View = (page) => {
         columns={probeColumns(page, withQueries)}
         textOf={({ name, probe, test }) => `${name} ${test} ${probe?.address ?? ''}`}
         aside={page.records.archive ? uptimeLegend() : NO_UPTIME}
+      />
+      <Table
+        id="internet"
+        title="From instances to the internet"
+        rows={listInternetResults(page.result.input.facts)}
+        columns={internetColumns(page)}
+        textOf={({ instance }) => instance}
       />
       {!selected && earlierFailures(page)}
       <Table

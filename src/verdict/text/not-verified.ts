@@ -45,6 +45,7 @@ export function listAllNotVerified(input: CheckInput, index = shippedFaults): re
   gaps.push(...listIdle(input, index, gaps));
   const items: NotVerifiedItem[] = [];
   for (const gap of [...listUnscraped(input, index, gaps), ...gaps]) {
+    if (gap.input && gap.faults.length > 0 && gap.faults.every(({ name }) => input.limits.isOff(name))) continue;
     // The model has seen the things that it names, such as drives, even if no source can judge them.
     const isSeen = gap.input && gap.subject;
     const faults = gap.faults.filter((fault) => isSeen || (hasSource(fault, input) && applies(fault, input)));

@@ -13,11 +13,14 @@ import {
   phases,
   totalSeconds,
 } from '../facts.ts';
+import type { InternetProbe } from '../internet-probe.ts';
 import type { Probe, Send } from '../probe.ts';
 
 export interface ProbeGroup {
   probes: readonly Probe[];
   readonly send: Send;
+  /** Only in the target `internet`, which has no other probes. */
+  readonly fromInstances?: readonly InternetProbe[];
 }
 
 /** A cycle has two shares of its timeout for the starts, one for each of the three requests of a probe, and one in reserve. */
@@ -55,6 +58,7 @@ const metrics = {
 export const results: Collector<ProbeGroup, ProbesFacts, ProbesConfig & TargetSettings> = {
   name: 'results',
   help: 'Result, phases and certificate of each probe.',
+  scope: 'host',
   metrics: Object.values(metrics),
   entryKeys: { results: ['name'] },
   async collect({ client: { probes, send }, clock, config, emit, memory, reportItemError, wasShortOfCpu }) {

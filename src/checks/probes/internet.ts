@@ -1,0 +1,113 @@
+import { MINUTE_MS } from '../../engine/units.ts';
+import { dnsOfPort } from '../../model/bridge-dns.ts';
+import { isRunning } from '../../model/cluster-view.ts';
+import { instancesByName } from '../../model/index-of-instances.ts';
+import { networkOfNic } from '../../model/index-of-networks.ts';
+import { pathsToInternet } from '../../model/paths/to-internet.ts';
+import { cannotResolve, isProven, listInternetResults, networkNameOf } from '../../model/probes/internet.ts';
+import { thingOf } from '../../model/things.ts';
+import { dnsThing } from '../../model/things-of-facts.ts';
+import { timing } from '../../model/timing.ts';
+import type { InstanceFacts } from '../../sources/lxd/facts.ts';
+import type { InternetResult } from '../../sources/probes/facts.ts';
+import type { CheckContext, CheckInput, LacksInput } from '../check.ts';
+import { asConfirmed } from '../confirmation.ts';
+import { defineFault } from '../definition.ts';
+import type { DelayRule } from '../delay-rules.ts';
+import { enumerate, type Fault, indexByThing } from '../finding.ts';
+import { faultsForPaths, faultsOfCuts } from '../path-faults.ts';
+import { template } from '../template.ts';
+
+const ROUNDS = 3;
+
+/** The results in which no URL has answered. An instance that has stopped since then doesn't count. */
+const listFailing = ({ facts }: Pick<CheckInput, 'facts'>): readonly InternetResult[] =>
+  listInternetResults(facts).filter((result) => {
+    const instance = instancesByName(facts).get(result.instance);
+    return result.failedRounds > 0 && isProven(result) && (!instance || isRunning(instance));
+  });
+
+const untilThirdRound: DelayRule = ({ name }, circumstances) => {
+  const { facts, nowMs, sinceMs } = circumstances;
+  const failing = listFailing(circumstances);
+  const rounds = failing.find(({ instance }) => instance === name)?.failedRounds ?? 0;
+  // A fault that begins during a round reaches some instances one round later. They share the notification.
+  const awaitsOthers = rounds === ROUNDS && failing.some(({ failedRounds }) => failedRounds === ROUNDS - 1);
+  const isBooting = nowMs - 1000 * (instancesByName(facts).get(name)?.lastUsedAt ?? 0) < timing.finding.serviceStart;
+  if (rounds >= ROUNDS && !awaitsOthers && !isBooting) return undefined;
+  return { afterMs: nowMs - sinceMs + MINUTE_MS, state: 'info' };
+};
+
+const describeProblem = (results: readonly InternetResult[]): string =>
+  results.every(cannotResolve) ? "can't resolve names" : "can't reach the internet";
+
+function findCutOffInstances(context: CheckContext): readonly Fault[] {
+  const failing = listFailing(context);
+  if (failing.length === 0) return [];
+  const instances = failing.map((result) => instancesByName(context.facts).get(result.instance));
+  const [network, ...otherNetworks] = new Set(instances.map((instance) => instance && networkNameOf(instance)));
+  const plural = `instances${network && otherNetworks.length === 0 ? ` on ${network}` : ''} ${describeProblem(failing)}`;
+  const listCauses = prepareCauses(context);
+  return failing.map((result, index): Fault => {
+    const instance = instances[index];
+    const [project = '', name = ''] = result.instance.split('/');
+    return {
+      state: 'broken',
+      thing: thingOf('instance', project, name),
+      name: result.instance,
+      text: `${result.instance}${instance ? describePlace(instance) : ''} ${describeProblem([result])}`,
+      plural,
+      details: [`It gets no answer from ${enumerate(result.results.map(({ url }) => url))}.`],
+      ...(instance && { member: instance.member, possibleCauses: listCauses(instance) }),
+    };
+  });
+}
+
+function describePlace(instance: InstanceFacts): string {
+  const network = networkNameOf(instance);
+  return ` (${network ? `${network} ` : ''}on ${instance.member})`;
+}
+
+/** Returns a function that lists the things whose faults cut the way out of an instance. */
+function prepareCauses({ facts, findings: all, limits }: CheckContext) {
+  const findings = all.map(asConfirmed).filter(({ check }) => !limits.isOff(check));
+  const about = indexByThing(findings);
+  const paths = faultsForPaths(findings, about);
+  // The path of a bridge ends at its server, but its traffic takes the same routers.
+  const ofRouters = findings.filter(({ cuts }) => cuts === 'routers' || cuts === 'providers');
+  return (instance: InstanceFacts): readonly string[] => {
+    const ofPaths = pathsToInternet(facts, instance, paths).flatMap(({ steps }) => faultsOfCuts(steps));
+    const ofDns = instance.nics
+      .flatMap((nic) => dnsOfPort(facts, { instance, network: networkOfNic(facts, instance, nic) }))
+      .flatMap((server) => about(dnsThing(server)));
+    const outages = [...ofDns, ...ofRouters].filter(({ state }) => state === 'broken');
+    return [...new Set([...ofPaths, ...outages].map(({ thing }) => thing))];
+  };
+}
+
+const lacksResult: LacksInput = ({ isUnconfirmed, name }, { facts }) => {
+  const { obstacle } = listInternetResults(facts).find(({ instance }) => instance === name) ?? {};
+  return !isUnconfirmed && obstacle?.kind === 'unread' ? 'unread' : undefined;
+};
+
+export const internetUnreachable = defineFault({
+  name: 'InternetUnreachable',
+  action: 'Check the default route, DNS, forwarding, NAT and firewall on the way out of NAME',
+  inputs: ['internet-probe'],
+  metrics: ['rackwatch_probe_internet_success'],
+  delays: [untilThirdRound],
+  check: { part: 'services', find: findCutOffInstances, lacksInput: lacksResult },
+  alert: {
+    file: 'insights',
+    component: 'services',
+    sources: ['probes'],
+    severity: 'warning',
+    for: ['5m', 'longer than three rounds of its probes, after which an outage reports it'],
+    summary: template`{{ $labels.name }} can't reach the internet`,
+    description: template`
+      No URL answers the requests from inside {{ $labels.name }}. On its server, check the default route, the DNS,
+      ip_forward, the NAT rules and the firewall.
+    `,
+    dashboard: ['rackwatch-probes', 'Faults'],
+  },
+});

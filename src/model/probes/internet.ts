@@ -1,0 +1,69 @@
+import type { FactsView } from '../../engine/insight.ts';
+import type { InstanceFacts } from '../../sources/lxd/facts.ts';
+import { type InternetResult, type Obstacle, probesFacts, type UrlResult } from '../../sources/probes/facts.ts';
+import { isRunning } from '../cluster-view.ts';
+import { hasOnlyDefaultProject } from '../extent.ts';
+import { knownInstances } from '../index-of-instances.ts';
+import { currentList } from '../known-list.ts';
+import type { NotVerified } from '../not-verified/item.ts';
+
+/* The probes that run inside instances, and test their way to the internet. */
+
+export const listInternetResults = (facts: FactsView): readonly InternetResult[] =>
+  currentList(facts, probesFacts, 'internet');
+
+/** One site alone can fail by itself, and a URL that has never answered may be misspelled. */
+export const isProven = ({ results }: InternetResult): boolean =>
+  new Set(results.filter(({ hasPassed }) => hasPassed).map(({ url }) => new URL(url).hostname)).size > 1;
+
+export const cannotResolve = ({ results }: InternetResult): boolean =>
+  results.every(({ failure }) => failure === 'resolve');
+
+/** Why its result doesn't count. Undefined if it does. */
+export function describeUnmonitored(result: InternetResult): string | undefined {
+  if (result.obstacle || isProven(result)) return result.obstacle?.reason;
+  const silent = result.results.filter(({ hasPassed }) => !hasPassed).map(({ url }) => url);
+  return silent.length > 0
+    ? `it has never had an answer from ${silent.join(' or ')}`
+    : 'only one of its URLs was tested';
+}
+
+/** Completes a sentence about the instance, for one of its URLs. */
+export const describeUrlResult = ({ failure }: Pick<UrlResult, 'failure'>): string =>
+  ({ resolve: "can't resolve the name", connect: 'gets no answer', none: 'gets an answer' })[failure ?? 'none'];
+
+/** Undefined if it has several, because its routes decide which one a request takes. */
+export function networkNameOf({ nics, parentBridges = [] }: InstanceFacts): string | undefined {
+  return nics.length === 1 ? (nics[0]?.network ?? parentBridges[0]) : undefined;
+}
+
+const remedies: Readonly<Record<Obstacle['kind'], string>> = {
+  stopped: 'start it, or name another instance in `from` of its probes',
+  deleted: 'name another instance in `from` of its probes',
+  program: 'install curl in it, or name another instance in `from` of its probes',
+  rights: 'give `sources.probes.lxd` an identity that may exec in it, or use the heartbeat in "Monitor your services"',
+  unread: 'check that the server and the instance answer. A virtual machine needs its agent',
+};
+
+const notSetUp: NotVerified = {
+  source: probesFacts.source,
+  subject: 'whether instances reach the internet and resolve names',
+  reason: 'no probe runs in an instance',
+  remedy:
+    'run `rackwatch init --internet URL --internet URL` with two unrelated sites. With a read-only identity, use the heartbeat in "Monitor your services" instead',
+  input: 'internet-probe',
+};
+
+export function internetNotVerified(facts: FactsView): readonly NotVerified[] {
+  if (!facts.reachability(probesFacts).some(({ target }) => target === 'internet'))
+    return knownInstances(facts)?.some((instance) => isRunning(instance) && instance.nics.length > 0) ? [notSetUp] : [];
+  return listInternetResults(facts).flatMap((result) => {
+    const reason = describeUnmonitored(result);
+    if (reason === undefined) return [];
+    const name = hasOnlyDefaultProject(facts) ? result.instance.replace(/^default\//, '') : result.instance;
+    const remedy = result.obstacle
+      ? remedies[result.obstacle.kind]
+      : 'correct the URL, or repair the way out of the instance';
+    return { ...notSetUp, subject: `whether ${name} reaches the internet`, reason, remedy };
+  });
+}

@@ -1,0 +1,52 @@
+import { rememberNames } from '../../../engine/memory.ts';
+import { gauge } from '../../../engine/metric.ts';
+import type { Collector, TargetSettings } from '../../../engine/source.ts';
+import type { ProbesConfig } from '../config.ts';
+import type { ProbesFacts } from '../facts.ts';
+import type { InternetProbe } from '../internet-probe.ts';
+import { type ProbeGroup, shareOf } from './results.ts';
+
+const success = gauge('rackwatch_probe_internet_success', {
+  help: '1 if the URL has answered a request from inside the instance, with any status.',
+  labels: ['project', 'name', 'url'],
+});
+
+/** A restart of rackwatch during an outage must not turn its probes into ones that have never passed. */
+const ANSWERED_URL = 'answered_url';
+
+export const internet: Collector<ProbeGroup, ProbesFacts, ProbesConfig & TargetSettings> = {
+  name: 'internet',
+  help: 'Whether the instances in `from` reach their URLs.',
+  scope: 'internet',
+  metrics: [success],
+  async collect({ client: { fromInstances: probes = [] }, clock, config, emit, memory }) {
+    const stored = memory.get(ANSWERED_URL);
+    for (const probe of probes) {
+      for (const url of probe.urls) if (stored.has(`${probe.instance} ${url}`)) probe.passed.add(url);
+      // That is every second cycle, even if the cycles come a little early.
+      probe.start(clock, 1.5 * config.min_age);
+    }
+    await waitForRounds(probes, 5 * shareOf(config.timeout));
+    rememberNames(
+      memory,
+      ANSWERED_URL,
+      probes.flatMap(({ instance, passed }) => [...passed].map((url) => `${instance} ${url}`)),
+    );
+    const all = probes.flatMap((probe) => probe.resultAt(clock.monotonic()) ?? []);
+    for (const { instance, results } of all) {
+      const [project = '', name = ''] = instance.split('/');
+      for (const { failure, url } of results) emit(success, { project, name, url }, failure ? 0 : 1);
+    }
+    return { internet: all };
+  },
+};
+
+/** The server can't cancel a request, and that of a frozen instance doesn't end. */
+export async function waitForRounds(probes: readonly InternetProbe[], maxMs: number): Promise<void> {
+  let timer: NodeJS.Timeout | undefined;
+  const timeout = new Promise((resolve) => {
+    timer = setTimeout(resolve, maxMs);
+  });
+  await Promise.race([Promise.all(probes.map(({ idle }) => idle)), timeout]);
+  clearTimeout(timer);
+}
