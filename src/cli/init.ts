@@ -14,6 +14,7 @@ import { type Addition, listAdditions, listTestedAdditions, offerAdditions } fro
 import { findNewBmcs } from './init/ask-bmcs.ts';
 import { offerBridgeDns } from './init/ask-bridge-dns.ts';
 import { askForCephKey } from './init/ask-ceph-key.ts';
+import { offerInternetProbes, parseInternetUrls } from './init/ask-internet.ts';
 import { askForReceivers, offerWeeklyReport } from './init/ask-notify.ts';
 import { offerProxy } from './init/ask-proxy.ts';
 import { offerRouters } from './init/ask-routers.ts';
@@ -97,6 +98,7 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
   const before = existsSync(file) ? saved.load() : undefined;
   const bmcAddresses = options.bmc === undefined ? [] : expandAddressRange(options.bmc);
   const givenSites = options.site && parseSites(options.site);
+  const givenUrls = options.internet && parseInternetUrls(options.internet);
   const access = await chooseAccess(options, prompt, folder, before, lookups);
   const firstSearch = { access, bmcAddresses, folder, lookups, old: sourcesIn(before) };
   let discovery = await preferAuthority(await discover(firstSearch));
@@ -114,7 +116,9 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
   const settings = await withWeeklyReport(answered, prompt, folder, old);
   discovery = await askForLogins({ ...discovery, wantsProbes }, search, prompt);
   const vswitches = await offerVswitches(discovery, search, prompt);
-  discovery = copyKeys(await askForServices(discovery, search, prompt, givenSites), folder);
+  discovery = await askForServices(discovery, search, prompt, givenSites);
+  const newInternetProbes = await offerInternetProbes(discovery, prompt, { givenUrls, old: search.old.probes });
+  discovery = copyKeys({ ...discovery, newInternetProbes }, folder);
   const proxy = await offerProxy(prompt, { folder, old, added: settings.notify, env: process.env });
   const result = writeConfig(saved, discovery, { ...settings, ...(proxy && { proxy }) }, [
     ...additions,

@@ -36,6 +36,12 @@ export const options = {
     value: 'SITE',
     help: 'website to monitor: a host name or a URL; can be repeated',
   },
+  internet: {
+    type: 'string',
+    multiple: true,
+    value: 'URL',
+    help: 'check from one instance per network that this URL answers; give two unrelated ones',
+  },
   for: {
     type: 'string',
     value: 'SETUP',

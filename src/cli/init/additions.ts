@@ -3,7 +3,7 @@ import { matchesWildcard } from '../../protocols/wildcard.ts';
 import { printable } from '../printable.ts';
 import type { ConfiguredSources } from './configured-sources.ts';
 import type { Prompt } from './prompt.ts';
-import { type BridgeResolver, type Discovery, lxdKeys } from './render.ts';
+import { type BridgeResolver, type Discovery, listNewProbes, lxdKeys } from './render.ts';
 
 /** Entries for a list of a source that is already configured. */
 export interface Addition {
@@ -13,6 +13,7 @@ export interface Addition {
     | { readonly device: string }
     | { readonly member: string }
     | { readonly name: string }
+    | { readonly from: string }
     | BridgeResolver
   )[];
 }
@@ -20,6 +21,7 @@ export interface Addition {
 function nameOf(entry: Addition['entries'][number]): string {
   if (typeof entry === 'string') return entry;
   if ('device' in entry) return entry.device;
+  if ('from' in entry) return entry.from;
   if ('servers' in entry) return entry.servers[0].name;
   return 'member' in entry ? entry.member : entry.name;
 }
@@ -67,7 +69,8 @@ export function listAdditions(oldText: string, { ceph, links, lxd, nodes, ovn }:
 
 /** The routers, BMCs, sites and resolvers for configured sources. The user has already agreed to them. */
 export function listTestedAdditions(discovery: Discovery, old: ConfiguredSources): readonly Addition[] {
-  const { newBmcs, newResolvers = [], newRouters, newSites = [] } = discovery;
+  const { newBmcs, newResolvers = [], newRouters } = discovery;
+  const newProbes = listNewProbes(discovery);
   const additions: Addition[] = [];
   if (old.frr && newRouters) {
     const access = newRouters.needsAccess ? lxdKeys(discovery) : {};
@@ -75,7 +78,8 @@ export function listTestedAdditions(discovery: Discovery, old: ConfiguredSources
     additions.push({ path: ['sources', 'frr', 'routers'], entries });
   }
   if (old.bmc && newBmcs) additions.push({ path: ['sources', 'bmc', 'targets'], entries: newBmcs.targets });
-  if (old.probes && newSites.length > 0) additions.push({ path: ['sources', 'probes', 'targets'], entries: newSites });
+  if (old.probes && newProbes.length > 0)
+    additions.push({ path: ['sources', 'probes', 'targets'], entries: newProbes });
   if (old.dns && newResolvers.length > 0)
     additions.push({ path: ['sources', 'dns', 'resolvers'], entries: newResolvers });
   return additions;

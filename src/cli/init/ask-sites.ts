@@ -49,12 +49,13 @@ export async function trySites(
   { lookups, old }: Search,
   prompt: Prompt,
 ): Promise<readonly SiteEntry[]> {
-  const names = new Set(old.probes?.targets.map(nameOfProbe));
+  const targets = old.probes?.targets.filter(({ from }) => !from) ?? [];
+  const names = new Set(targets.map(nameOfProbe));
   const entries: SiteEntry[] = [];
   let search: SiteSearch | undefined;
   for (const site of sites) {
     const known = site.map(nameOf).find((name) => names.has(name));
-    if (known || old.probes?.targets.some((target) => site.some((url) => isSameUrl(target.url, url)))) {
+    if (known || targets.some((target) => site.some((url) => isSameUrl(target.url, url)))) {
       print(
         `– ${known ?? nameOf(site[0])} already has a probe. To try it again, first remove it from sources.probes.targets.`,
       );

@@ -40,6 +40,12 @@ export interface NewBmcs {
 /** An entry of `sources.probes.targets`. With an address, its name would otherwise change with that address. */
 export type SiteEntry = string | { readonly url: string; readonly name: string; readonly address: string };
 
+export interface NewInternetProbes {
+  readonly targets: readonly { readonly url: string; readonly from: string }[];
+  /** False if the source already has an access to the cluster. */
+  readonly needsAccess: boolean;
+}
+
 /** A group of `sources.dns.resolvers`. */
 export interface BridgeResolver {
   readonly names: readonly [string];
@@ -68,6 +74,7 @@ export interface Discovery {
   /** The user has allowed derived probes. */
   readonly wantsProbes?: boolean;
   readonly newSites?: readonly SiteEntry[];
+  readonly newInternetProbes?: NewInternetProbes | undefined;
   readonly newResolvers?: readonly BridgeResolver[];
 }
 
@@ -157,8 +164,15 @@ function renderCeph({ ceph: { exporters, managers, monitors }, cephKeyring, lxd 
     : [];
 }
 
-function renderProbes({ newSites = [], wantsProbes }: Discovery): string[] {
-  const targets = newSites.length > 0 ? newSites : undefined;
+export const listNewProbes = ({ newInternetProbes, newSites = [] }: Discovery) => [
+  ...newSites,
+  ...(newInternetProbes?.targets ?? []),
+];
+
+function renderProbes(discovery: Discovery): string[] {
+  const { newInternetProbes, wantsProbes } = discovery;
+  const entries = listNewProbes(discovery);
+  const targets = entries.length > 0 ? entries : undefined;
   if (!wantsProbes && !targets) return [];
   return [
     '',
@@ -166,7 +180,9 @@ function renderProbes({ newSites = [], wantsProbes }: Discovery): string[] {
       ? ['# Tests the TCP ports of forwards, load balancers and proxy devices from this host, as a client would.']
       : []),
     '# To add a web site, run: rackwatch init --site www.example.net',
-    ...yamlLines({ probes: { derived: wantsProbes || undefined, targets } }),
+    ...yamlLines({
+      probes: { derived: wantsProbes || undefined, targets, lxd: newInternetProbes && lxdKeys(discovery) },
+    }),
   ];
 }
 
