@@ -172,6 +172,8 @@ export const noFaults = () => ({
   silentAgents: new Set<string>(),
   /** Networks that LXD could not start on a member: `langara/web/cdn`. */
   failedNetworks: new Set<string>(),
+  /** Networks whose outgoing packets keep their private addresses. */
+  networksWithoutNat: new Set<string>(),
   /** Networks whose peering was deleted by the peer network: `home/home`. */
   deletedPeers: new Set<string>(),
   /** Start time of deletions that hang, by instance. */

@@ -2,20 +2,22 @@ import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createExecApi } from '../exec-server.ts';
 import { instances } from '../rack.ts';
 import { goSilent, listen } from '../server.ts';
 import type { RackState } from '../state.ts';
 import type { SimulatedSystem } from '../system.ts';
 import { answer, daemonNames, daemonOf } from './answers.ts';
-import { createExecApi } from './exec-server.ts';
 import { type DemoRouter, RoutingModel, routers } from './model.ts';
+import { runVtysh } from './vtysh.ts';
 
 /** Starts the three routers. rackwatch reads two through vty sockets, and the third by running vtysh through LXD. */
 export async function startFrr(state: RackState): Promise<SimulatedSystem> {
   const model = new RoutingModel(state);
   const folder = await mkdtemp(join(tmpdir(), 'rackwatch-frr-'));
   const lxdSocket = join(folder, 'lxd.socket');
-  const servers = [await listen(createExecApi(model), lxdSocket)];
+  const execApi = createExecApi({ state, run: (instance, argv) => runVtysh(model, instance, argv) });
+  const servers = [await listen(execApi, lxdSocket)];
   const routerConfigs: object[] = [];
   for (const router of routers) {
     const { instance, name } = router;

@@ -31,6 +31,13 @@ export const homeServerScenarios: readonly Scenario[] = [
     'the dnsmasq of lxdbr0 crashes',
     'the dnsmasq of lxdbr0 runs again',
   ),
+  faultScenario(
+    'no-internet',
+    'A reload of the firewall removes the NAT rules, which only a probe from an instance shows.',
+    addToSet((state) => state.faults.networksWithoutNat, 'lxdbr0'),
+    'the NAT rules of lxdbr0 are gone, and all published ports still work',
+    'lxdbr0 has its NAT rules again',
+  ),
   ...hostScenarios(name),
   ...hostDriveScenarios(name),
   ...heatScenarios(name),

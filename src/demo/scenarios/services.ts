@@ -115,4 +115,11 @@ export const serviceScenarios: readonly Scenario[] = [
     'sw01 drops large packets, and all daemons are healthy',
     'sw01 has the right MTU again',
   ),
+  faultScenario(
+    'no-internet',
+    'A network loses its NAT, which only a probe from one of its instances shows.',
+    addToSet((state) => state.faults.networksWithoutNat, 'monitoring'),
+    'the network monitoring has lost its NAT, and all daemons are healthy',
+    'the network monitoring has its NAT again',
+  ),
 ];

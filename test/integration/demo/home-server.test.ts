@@ -16,6 +16,7 @@ const causes: Readonly<Record<string, readonly [check: string, text: RegExp]>> =
   'service-dies': ['ProbeFailing', /jellyfin/],
   'site-fails': ['ProbeFailing', /^cloud.example.net of nextcloud returns 502/],
   'bridge-dns-dies': ['DnsServiceDown', /^the DNS server of the network lxdbr0 does not answer$/],
+  'no-internet': ['InternetUnreachable', /^postgres \(lxdbr0 on homelab\) can't reach the internet$/],
   'system-disk-fills': ['HostDiskNearlyFull', /94/],
   'zfs-degrades': ['HostZfsPoolUnhealthy', /degraded/],
   'disk-read-only': ['HostDiskReadOnly', /read-only/],
@@ -49,7 +50,9 @@ describe.each(['lxd', 'incus'] as const)('a single server with %s', (server) => 
     const runner = new ScenarioRunner(demo.state);
     runner.play(name);
     const [check, text = ''] = causes[name] ?? [];
-    const incidents = (await findingsAfter(name === 'cpu-overheats' ? 330 : 60)).filter(({ cause }) => !cause);
+    const incidents = (await findingsAfter({ 'cpu-overheats': 330, 'no-internet': 90 }[name] ?? 60)).filter(
+      ({ cause }) => !cause,
+    );
     expect(incidents).toMatchObject([{ check, text: expect.stringMatching(text) }]);
     expect(demo.app.verdict().state).toMatch(/broken|degraded/);
     runner.reset();

@@ -146,6 +146,7 @@ export const expectations: Readonly<Record<string, Expectation>> = {
   'web-lost': ['HaproxyNoServers', { services: 'broken' }],
   'web-busy': ['HaproxySessionsNearLimit', { services: 'degraded' }],
   'large-packets-lost': ['ProbeFailing', { services: 'broken' }],
+  'no-internet': ['InternetUnreachable', { services: 'broken' }],
 };
 
 export const expectedStates = ({ name }: Pick<Scenario, 'name'>): readonly VerdictState[] =>

@@ -1,3 +1,4 @@
+import { internetTargets } from '../../../src/demo/probes.ts';
 import type { Scenario } from '../../../src/demo/scenario.ts';
 import { scenarioGroups } from '../../../src/demo/scenarios/index.ts';
 
@@ -28,6 +29,7 @@ const furtherSources: Readonly<Record<string, Setup>> = {
   'switch-lost': { ovn: {} },
   // Only node_exporter shows how much of the memory is the ZFS cache.
   'memory-full': { node: {} },
+  'no-internet': { probes: { targets: internetTargets } },
 };
 
 export function setupOf(scenario: Scenario): Setup {
