@@ -20,7 +20,7 @@ system_packages=(
   mmdebstrap gpg gpgv debian-archive-keyring
   ceph-mgr-dashboard libfaketime
   python3-pyghmi victoria-metrics
-  unbound nsd haproxy nginx dnsperf bind9-dnsutils gcc libc6-dev
+  unbound nsd haproxy nginx wget dnsperf bind9-dnsutils gcc libc6-dev
   snmp snmpd snmpsim
   chromium debhelper
 )

@@ -61,7 +61,7 @@ const binaries = {
   'vm lxd': `${tree('vm', 'usr/bin/lxd-agent')} mke2fs socat`,
   reboot: 'ethtool rados unbound busybox dig curl jq',
   haproxy: 'haproxy perl',
-  nginx: 'nginx ldd nft socat',
+  nginx: 'nginx ldd nft socat curl wget dnsmasq',
   pyghmi: 'fakebmc ipmitool',
   snmp: 'snmpd snmpsimd snmpget snmpwalk',
   'snmp exporter': `snmpsimd ${exporter('snmp')}`,

@@ -110,7 +110,7 @@ export function testSiteOutages(release: 'lxd' | '6' | '7'): void {
   });
 
   test('if dnsmasq is dead, the server names it, and the command of DnsServiceDown repairs it', slow, async () => {
-    await step('kill_dnsmasq');
+    await step('stop_resolving');
     const mails = [[expect.stringMatching(/^critical dns/)], [expect.stringMatching(/^critical probe.*shop/)]];
     expect(await pass(4, 30)).toEqual(mails);
     const outage = onServer.day.outage('dns') ?? '';

@@ -7,7 +7,7 @@ if [ "$RELEASE_NAME" = lxd ]; then
   c() { on s1 lxc -q "$@"; }
   snapshot() { c snapshot "$@"; }
   restore() { c restore "$@"; }
-  token() { c config trust add --name rackwatch; }
+  token() { c config trust add --name rackwatch "${@:3}"; }
   shut_down() { on s1 lxd shutdown --timeout 120; retry 60 'LXD ends' eval '! pid_of s1 >/dev/null'; }
   boot() { start_lxd s1; wait_lxd s1; }
 else
@@ -19,7 +19,7 @@ else
   c() { inc s1 incus -q "$@"; }
   snapshot() { c snapshot create "$@"; }
   restore() { c snapshot restore "$@"; }
-  token() { c config trust add rackwatch; }
+  token() { c config trust add rackwatch "${@:3}"; }
   shut_down() { inc s1 incus admin shutdown --timeout 120; wait_for eval '! alive "$LAB/run/s1.pid"'; }
   boot() { start_incusd s1; ready s1; }
 fi
@@ -38,6 +38,20 @@ is_gone() { [ -z "$(c list "^$1\$" -f csv -c n)" ]; }
 publish() { c config device add "$1" "port$2" proxy "listen=tcp:$ADDRESS:$2" connect=tcp:127.0.0.1:80; }
 have_started() { ! c list -f csv volatile.last_state.power=RUNNING -c s | grep -qv RUNNING; }
 power_off() { run_in "$1" 'poweroff -f' || true; }
+
+# The nft of Debian 12 crashes on the rules that a newer one has written.
+server_nft() { if [ "$RELEASE_NAME" = lxd ]; then ip netns exec "$HOST" nft "$@"; else inc s1 nft "$@"; fi; }
+
+kill_dnsmasq() { kill -9 "$(sed -n 's/^pid: //p' "$LAB/s1/networks/$BRIDGE/dnsmasq.pid")"; }
+
+copy_programs() { # INSTANCE PROGRAM...
+  local name program
+  for name in "${@:2}"; do
+    program=$(PATH=$PATH:/usr/sbin command -v "$name")
+    # shellcheck disable=SC2046
+    tar -chf - -P "$program" $(ldd "$program" | grep -o '/[^ ]*') | c exec "$1" -- tar -xf - -C / 2>/dev/null
+  done
+}
 
 # The server tries a failed pool or network again every minute.
 wait_for_retry() { wait_for have_started || wait_for have_started; }

@@ -6,10 +6,7 @@
 DOMAIN=$([ "$RELEASE_NAME" = lxd ] && echo lxd || echo incus)
 
 install_nginx() {
-  local program
-  program=$(PATH=$PATH:/usr/sbin command -v nginx)
-  # shellcheck disable=SC2046
-  tar -chf - -P "$program" $(ldd "$program" | grep -o '/[^ ]*') | c exec "$1" -- tar -xf - -C / 2>/dev/null
+  copy_programs "$1" nginx
   c exec "$1" -- sh -c 'cat >/etc/nginx.conf' <<CONFIG
 user root root; error_log /dev/null; events {}
 http { access_log off; $2 }
@@ -42,9 +39,6 @@ build() {
   wait_for site_works
 }
 
-# The nft of Debian 12 crashes on the rules that a newer one has written.
-server_nft() { if [ "$RELEASE_NAME" = lxd ]; then ip netns exec "$HOST" nft "$@"; else inc s1 nft "$@"; fi; }
-
 # Docker loads br_netfilter and sets the policy of FORWARD to DROP, which has the effect of this rule.
 drop_forwarded() {
   server_nft 'add table bridge docker; add chain bridge docker forward { type filter hook forward priority 0; }; add rule bridge docker forward ether type ip drop'
@@ -52,10 +46,7 @@ drop_forwarded() {
 }
 allow_forwarded() { server_nft delete table bridge docker; wait_for site_works; }
 
-kill_dnsmasq() {
-  kill -9 "$(sed -n 's/^pid: //p' "$LAB/s1/networks/$BRIDGE/dnsmasq.pid")"
-  wait_for site_fails
-}
+stop_resolving() { kill_dnsmasq; wait_for site_fails; }
 # Takes the command that rackwatch suggests, without the name of the client.
 client() { c "${@:3}"; wait_for site_works; }
 

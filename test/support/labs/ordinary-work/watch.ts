@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parse } from 'yaml';
 import { describeMessage, messagesOf, sentTo } from '../../../alerts/messages/play.ts';
@@ -26,8 +26,9 @@ export function install(flags: readonly string[], folder: string, { answers = []
   const output = execFileSync(...init, { input, encoding: 'utf8' });
   const config = parse(readFileSync(file, 'utf8'));
   // `serve` gets its file in another folder.
-  const source = config.sources.lxd ?? config.sources.incus;
-  for (const key of ['certificate', 'key_file']) source[key] &&= join(folder, source[key]);
+  const { incus, lxd, probes } = config.sources;
+  for (const access of [lxd ?? incus, probes?.lxd ?? {}])
+    for (const key of ['certificate', 'key_file']) access[key] &&= resolve(folder, access[key]);
   config.expectations.state_file = join(folder, 'state.json');
   const nodeFlags = ['--import', `${clock}?skips=${join(folder, 'skips.json')}`];
   return { output, serve: () => startRackwatch(config, namespace, { flags: nodeFlags }) };

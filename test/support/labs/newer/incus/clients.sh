@@ -1,6 +1,6 @@
 #!/bin/bash
 # clients.sh 106|107 : adds what clients see to the cluster of ovn-cluster.sh. Its bridge becomes a router with a provider,
-# behind which 192.0.2.129 serves HTTP. The namespace `lan` is a host beside the members. The machine gets no route.
+# behind which 192.0.2.129 and .130 serve HTTP. The namespace `lan` is a host beside the members. The machine gets no route.
 #   bridged  on m1, on a bridge:                     forward 203.0.113.10 without ports, proxy device on port 8080 of m1
 #   routed   on OVN, not on the member of its gateway: forward 203.0.113.20:80, load balancer 203.0.113.30:80
 # clients.sh 106|107 cause|repair OUTAGE
@@ -9,6 +9,7 @@ V=$1; set -eu; HERE=$(cd "$(dirname "$0")" && pwd); . "$HERE/clients-lib.sh"
 readdress() { incus config device set "$I-routed" eth0 ipv4.address="$1"; incus restart -f "$I-routed"; no_offload eth0 inside routed; }
 tunnel_mtu() { for m in m1 m2 m3; do on fab ip link set "u-$m" mtu "$1"; done; }
 at_provider() { vtysh --vty_socket "$LAB/ovn/internet" -c configure -c 'router bgp 64500' -c 'address-family ipv4' -c "$1"; }
+count_requests() { on internet awk '/^Tcp: [0-9]/ { print $7 }' /proc/net/snmp; }
 
 cause() {
   case $1 in
@@ -21,6 +22,9 @@ cause() {
     forwarding) on fab sysctl -qw net.ipv4.ip_forward=0;;
     filtered) at_provider 'neighbor 192.0.2.2 prefix-list SOME in';;
     service) inside bridged nft 'table ip closed { chain INPUT { type filter hook input priority 0; tcp dport 80 reject with tcp reset; }; }';;
+    default) at_provider 'no neighbor 192.0.2.2 default-originate';;
+    move) incus stop -f "$I-routed"; incus move "$I-routed" --target m1; start routed;;
+    evacuation) incus cluster evacuate --force m1; no_offload eth0 inside routed;;
     stop) incus stop -f "$I-bridged";;
     cable) on fab ip link set v-lan down;;
   esac; }
@@ -32,6 +36,8 @@ repair() {
     forwarding) on fab sysctl -qw net.ipv4.ip_forward=1;;
     filtered) at_provider 'no neighbor 192.0.2.2 prefix-list SOME in';;
     service) inside bridged nft delete table ip closed;;
+    default) at_provider 'neighbor 192.0.2.2 default-originate';;
+    evacuation) incus cluster restore --force m1; no_offload eth0 inside routed;;
     stop) start bridged;;
     cable) on fab ip link set v-lan up;;
   esac; }
@@ -46,7 +52,7 @@ ip -n "$NS-fab" link add wan type veth peer name wan netns "$NS-internet"
 on fab sh -ec 'ip address add 192.0.2.2/30 dev wan; ip link set wan up; ip address add 198.51.100.1/24 dev fab; ip route add blackhole 203.0.113.0/24
   sysctl -qwe net.ipv4.ip_forward=1 net.ipv4.conf.all.send_redirects=0 net.ipv4.conf.fab.send_redirects=0 net.bridge.bridge-nf-call-iptables=0
   nft "table ip nat { chain out { type nat hook postrouting priority 100; oifname wan ip saddr != 192.0.2.2 snat to 203.0.113.1; }; }"'
-on internet sh -ec 'ip address add 192.0.2.1/30 dev wan; ip link set wan up; ip address add 192.0.2.129/32 dev lo'
+on internet sh -ec 'ip address add 192.0.2.1/30 dev wan; ip link set wan up; ip address add 192.0.2.129/32 dev lo; ip address add 192.0.2.130/32 dev lo'
 for device in wan fab {u,v}-m{1,2,3}; do no_offload $device on fab; done
 for m in lan m1 m2 m3; do on $m sysctl -qw net.ipv4.conf.all.arp_ignore=1; no_offload eth0 on $m; done
 
@@ -81,7 +87,7 @@ router bgp 64500
 ip prefix-list SOME permit 198.51.100.0/24
 END
 mkdir -p "$LAB/ovn/www"; seq 3000 > "$LAB/ovn/www/index.html"
-on internet busybox httpd -p 192.0.2.129:80 -h "$LAB/ovn/www"
+on internet busybox httpd -p 80 -h "$LAB/ovn/www"
 
 incus network set incbr8 ipv4.nat=true
 incus network create ovn0 --type ovn network=UPLINK ipv4.address=10.94.0.1/24 ipv4.nat=true ipv6.address=none bridge.mtu=1442

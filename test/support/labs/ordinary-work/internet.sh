@@ -1,0 +1,48 @@
+#!/bin/bash
+# internet.sh lxd|6|7 STEP : gives the server of sites.sh a simulated internet, or causes or repairs one of its outages.
+# One namespace is the router, the name server and two web sites. It has no route to the bridge, so the instances need NAT.
+# `app` gets curl, `proxy` gets GNU wget, and `db` only has BusyBox.
+. "$(dirname "$0")/lib.sh"
+INTERNET=$HOST-internet
+outside() { ip netns exec "$INTERNET" "$@"; }
+
+start_name_server() {
+  outside dnsmasq -C /dev/null -R -h -z -a 192.0.2.130 --host-record=a.example.net,192.0.2.131 --host-record=b.example.org,192.0.2.132 \
+    --local=/example.net/example.org/ -x "$LAB/name-server.pid" </dev/null
+}
+stop_name_server() { kill "$(cat "$LAB/name-server.pid")"; }
+reaches() { run_in db 'timeout 2 wget -q --spider http://a.example.net/' 2>/dev/null; }
+
+build() {
+  ip netns add "$INTERNET"
+  ip -n "$HOST" link add wan type veth peer name wan netns "$INTERNET"
+  ip netns exec "$HOST" sh -ec 'ip address add 192.0.2.129/25 dev wan; ip link set wan up'
+  outside sh -ec 'ip link set lo up; for host in 130 131 132; do ip address add 192.0.2.$host/25 dev wan; done; ip link set wan up'
+  start_name_server
+  # The second site only returns errors.
+  ip netns exec "$INTERNET" node -e 'http.createServer((q, r) => r.writeHead(q.headers.host[0] === "a" ? 200 : 503).end()).listen(80)' </dev/null &>/dev/null &
+  echo $! >"$LAB/web-sites.pid"
+  c network set $BRIDGE ipv4.nat=true raw.dnsmasq=$'no-resolv\nserver=192.0.2.130\ncache-size=0'
+  copy_programs app curl
+  copy_programs proxy wget timeout
+  for name in db app proxy; do at_boot $name "until ip route add default via $SUBNET.1; do sleep 0.2; done >/dev/null 2>&1 &"; done
+  wait_for reaches
+}
+remove() { stop_name_server; kill "$(cat "$LAB/web-sites.pid")"; ip netns delete "$INTERNET"; }
+
+drop_forwarded() { server_nft 'add table ip docker; add chain ip docker FORWARD { type filter hook forward priority 0; policy drop; }'; }
+allow_forwarded() { server_nft delete table ip docker; wait_for reaches; }
+
+flush_nat() { server_nft flush ruleset; }
+# A change of the settings sets the network up again, with its rules and its dnsmasq.
+restart_network() { c network set $BRIDGE "ipv4.dhcp.expiry=$((RANDOM + 3600))"; wait_for reaches; }
+
+stop_forwarding() { ip netns exec "$HOST" sysctl -qw net.ipv4.ip_forward=0; }
+start_forwarding() { ip netns exec "$HOST" sysctl -qw net.ipv4.ip_forward=1; wait_for reaches; }
+
+restart_name_server() { start_name_server; wait_for reaches; }
+
+client() { c "${@:3}"; }
+list_output_files() { find "$LAB/s1" -name 'exec_*' -not -path '*/rootfs/*'; }
+
+"$STEP" "$@"
