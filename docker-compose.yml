@@ -2,7 +2,7 @@
 #   docker compose up                      the demo: a simulated cluster, no configuration, no notifications
 #   docker compose --profile cluster up    your cluster; needs ./rackwatch/rackwatch.yaml and its keys
 #   docker compose --profile ha up         the same with two replicas of rackwatch, Prometheus and Alertmanager
-# Steps for a cluster, updates and other commands: docs/deployment.md.
+# Steps for a cluster, updates and other commands: docs/guides/deployment.md.
 # All services listen on loopback only: Grafana 3000, Prometheus 9090, Alertmanager 9093, rackwatch 9947; with `ha` also 9091,
 # 9095 and 9948, and 9094 and 9096 between the Alertmanagers. They use the host network, so the files in alerts/ work with and
 # without containers.

@@ -1,6 +1,6 @@
 # rackwatch for the reference cluster: three servers with LXD, Ceph and OVN, three routers in containers, anycast DNS,
 # HAProxy and one switch. Delete the sources that you do not have, and test the rest with `rackwatch doctor`.
-# Paths are relative to this file. docs/sources.md has the setup of each source, src/config/CONFIGURATION.md all other keys.
+# Paths are relative to this file. docs/guides/add-sources.md has the setup of each source, src/config/CONFIGURATION.md all other keys.
 
 listen: 10.0.0.20:9947 # on the management network; the web UI has no login without web_config_file
 

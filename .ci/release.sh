@@ -24,8 +24,8 @@ pages_read_by() {
   case $1 in
     short | packaging) git ls-files '*.md' ;;
     alerts) echo alerts/README.md ;;
-    e2e) echo docs/rolling-reboot.md ;;
-    incus | lxd) echo docs/incusos.md ;;
+    e2e) echo docs/guides/rolling-reboot.md ;;
+    incus | lxd) echo docs/guides/incusos.md ;;
   esac
 }
 

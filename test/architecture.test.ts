@@ -254,8 +254,8 @@ const pages = [
 pages.push(...filesBelow('src', 'README.md'));
 
 describe('pages', () => {
-  test('docs/architecture.md names files and folders that exist', () => {
-    const named = [...read('docs/architecture.md').matchAll(/`((?:src|test|tools)\/[\w/.-]+)`/g)].map(
+  test('docs/development/architecture.md names files and folders that exist', () => {
+    const named = [...read('docs/development/architecture.md').matchAll(/`((?:src|test|tools)\/[\w/.-]+)`/g)].map(
       ([, path = '']) => path,
     );
     expect(named.length).toBeGreaterThan(40);

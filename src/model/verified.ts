@@ -50,7 +50,7 @@ function verifyHosts(facts: FactsView): readonly string[] {
 }
 
 /**
- * The links of the chains in docs/detection.md for which there are current facts. No total omits what has failed.
+ * The links of the chains in docs/reference/detection.md for which there are current facts. No total omits what has failed.
  * @param conditionOf returns the availability of an instance
  */
 export function listVerified(

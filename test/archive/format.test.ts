@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { rowsOf } from '../ui/render.ts';
 import { Serving } from './serving.ts';
 
-// These files follow the description in docs/files.md, and were not written by rackwatch. Never change them.
+// These files follow the description in docs/reference/stored-files.md, and were not written by rackwatch. Never change them.
 test('reads version 1 of the archive', () => {
   const serving = new Serving('UTC', '2026-12-21T01:00');
   cpSync(new URL('version-1', import.meta.url), `${serving.stateFile}.archive`, { recursive: true });

@@ -23,18 +23,18 @@ test('the README has the commands that the lab of the first steps runs', () => {
 
 test('the README, and so the menu of the site, lists each page of docs/ once', () => {
   const listed = readMenu().flatMap(({ entries }) => entries.map(([, file]) => file));
-  const pages = readdirSync(`${root}docs`).filter((name) => name.endsWith('.md'));
+  const pages = readdirSync(`${root}docs`, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'));
   expect(listed.filter((file) => file.startsWith('docs/')).toSorted()).toEqual(
     pages.map((name) => `docs/${name}`).toSorted(),
   );
 });
 
 test.each(sources.map(({ name }) => name))('the manual has an example of the source %s, and links to it', (name) => {
-  expect(read('docs/sources.md')).toContain(readExample(name));
-  expect(read('docs/sources.md')).toContain(`(../src/sources/${name}/README.md)`);
+  expect(read('docs/guides/add-sources.md')).toContain(readExample(name));
+  expect(read('docs/guides/add-sources.md')).toContain(`(../../src/sources/${name}/README.md)`);
 });
 
-const guides = ['accept', 'deployment', 'notifications', 'probes'].map((name) => `docs/${name}.md`);
+const guides = ['silencing', 'deployment', 'notifications', 'probes'].map((name) => `docs/guides/${name}.md`);
 
 /** The YAML blocks of a page, except those for Prometheus and Alertmanager. */
 const readExamples = (file: string) =>
@@ -55,6 +55,8 @@ test.each(['README.md', ...guides])('the configuration examples of %s are valid'
 });
 
 test('the guide to notifications has an example of each kind of receiver', () => {
-  const receivers = readExamples('docs/notifications.md').flatMap((example) => listReceivers(toConfig(example).notify));
+  const receivers = readExamples('docs/guides/notifications.md').flatMap((example) =>
+    listReceivers(toConfig(example).notify),
+  );
   expect(new Set(receivers.map(({ kind }) => kind))).toEqual(new Set(receiverKinds));
 });

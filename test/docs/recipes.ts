@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 /** The README repeats commands of these pages, which test/docs/manual.test.ts compares. */
-const pages = readdirSync(`${root}docs`).filter((name) => name.endsWith('.md'));
+const pages = readdirSync(`${root}docs`, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'));
 const text = pages.map((page) => readFileSync(`${root}docs/${page}`, 'utf8')).join('\n');
 
 /** The code blocks of a Markdown text in this language, without indentation. */

@@ -24,7 +24,7 @@ export function secretPaths(): readonly string[] {
   const example = [
     ...read('rackwatch.example.yaml').matchAll(/(?:(?:key|password|url)_file|keyring): (?:secrets\/)?(\S+)/g),
   ];
-  const ofInit = [...read('docs/deployment.md').matchAll(/^\| `(rackwatch\.yaml|lxd\.crt)`(?:, `(\S+)`)? \|/gm)];
+  const ofInit = [...read('docs/guides/deployment.md').matchAll(/^\| `(rackwatch\.yaml|lxd\.crt)`(?:, `(\S+)`)? \|/gm)];
   const paths = [
     ...alertmanager.flatMap(([, name = '']) => [`alerts/${name}`, `alerts/secrets/${name}`]),
     ...example.flatMap(([, name = '']) => [name, `rackwatch/${name}`, `rackwatch/secrets/${name}`]),

@@ -16,14 +16,14 @@ function* generateFiles(): Generator<[file: string, text: string]> {
   yield ['src/engine/ERRORS.md', describeErrors()];
   yield ['src/config/CONFIGURATION.md', describeConfig()];
   yield ['src/config/rackwatch.schema.json', jsonSchema()];
-  yield ['docs/command-line.md', describeCommands()];
-  yield ['docs/metrics.md', withSourceTable(readFileSync(`${root}docs/metrics.md`, 'utf8'))];
-  yield ['docs/delays.md', withDelayTable(readFileSync(`${root}docs/delays.md`, 'utf8'))];
+  yield ['docs/reference/cli.md', describeCommands()];
+  yield ['docs/reference/metrics.md', withSourceTable(readFileSync(`${root}docs/reference/metrics.md`, 'utf8'))];
+  yield ['docs/reference/delays.md', withDelayTable(readFileSync(`${root}docs/reference/delays.md`, 'utf8'))];
   yield ['README.md', withScrapeJob(readFileSync(`${root}README.md`, 'utf8'))];
-  yield ['docs/sources.md', withExamples(readFileSync(`${root}docs/sources.md`, 'utf8'))];
+  yield ['docs/guides/add-sources.md', withExamples(readFileSync(`${root}docs/guides/add-sources.md`, 'utf8'))];
 }
 
-/** Replaces the rows of the sources in the table of docs/metrics.md. */
+/** Replaces the rows of the sources in the table of docs/reference/metrics.md. */
 const withSourceTable = (page: string): string =>
   page.replace(
     /(\| source \| .*\n\|[-|]+\n)(?:\| `.*\n)*/,
@@ -32,7 +32,7 @@ const withSourceTable = (page: string): string =>
 
 function rowOf({ configSchema, name }: (typeof sources)[number]): string {
   const description = (configSchema as z.ZodType).meta()?.description ?? '';
-  const folder = `../src/sources/${name}`;
+  const folder = `../../src/sources/${name}`;
   return `| \`${name}\` | ${description} | [README](${folder}/README.md) | [METRICS](${folder}/METRICS.md) |\n`;
 }
 

@@ -38,7 +38,7 @@ const recordsIn = (file: string) =>
     .filter(Boolean)
     .map((line) => JSON.parse(line)[1]);
 
-/** The rows of the matching tables, each with the names of its columns. It follows docs/files.md. */
+/** The rows of the matching tables, each with the names of its columns. It follows docs/reference/stored-files.md. */
 function* rowsOf(release: string, pattern: RegExp) {
   const archive = pathOf(release, ARCHIVE);
   for (const file of listFiles(archive).filter((path) => pattern.test(path))) {

@@ -38,8 +38,8 @@ test('runs each area once, and after a change only the areas that depend on it',
   expect(calls[0]).toBe(`install.sh ${foldersIn(calls).join(' ')}`);
   expect(release()).toEqual({ status: 0, calls: [], output: expect.stringContaining('All areas have passed') });
   for (const [file, left] of [
-    ['docs/accept.md', ['short', 'packaging']],
-    ['docs/rolling-reboot.md', ['short', 'packaging', 'e2e']],
+    ['docs/guides/silencing.md', ['short', 'packaging']],
+    ['docs/guides/rolling-reboot.md', ['short', 'packaging', 'e2e']],
     ['alerts/runbooks/Outage.md', AREAS],
   ] as const) {
     commit(file);
@@ -127,7 +127,7 @@ describe('the printed results', () => {
 
   test('only count for the areas whose files are the same', () => {
     const { commit, release } = createCheckout();
-    commit('docs/accept.md');
+    commit('docs/guides/silencing.md');
     expect(leftIn(release(['--import', saveNote(printed)]).output)).toEqual(allBut('ceph'));
     commit('src/app.ts');
     const refusal = { status: 2, output: expect.stringContaining('from another tree') };

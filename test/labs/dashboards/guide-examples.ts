@@ -4,7 +4,7 @@ import { buildCatalogue } from '../../support/catalogue.ts';
 import { labelsOf } from '../../support/promql.ts';
 import { toTestFile } from './cases.ts';
 
-const guide = readFileSync(new URL('../../../docs/metrics.md', import.meta.url), 'utf8');
+const guide = readFileSync(new URL('../../../docs/reference/metrics.md', import.meta.url), 'utf8');
 
 /** By family, the values of a busy instance, of an idle one, and of a busy one without limits. */
 const values = {

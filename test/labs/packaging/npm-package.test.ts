@@ -49,7 +49,9 @@ test('an installation has the dependencies that were tested', () => {
 test('the links of all pages work', () => {
   const files = readdirSync(installed, { recursive: true, encoding: 'utf8' });
   const pages = files.filter((name) => name.endsWith('.md') && !name.startsWith('node_modules/'));
-  expect(pages).toEqual(expect.arrayContaining(['README.md', 'docs/deployment.md', 'alerts/runbooks/README.md']));
+  expect(pages).toEqual(
+    expect.arrayContaining(['README.md', 'docs/guides/deployment.md', 'alerts/runbooks/README.md']),
+  );
   const brokenLinks = pages.flatMap((page) =>
     [...readFileSync(join(installed, page), 'utf8').matchAll(/\]\(([^)#\s]+)/g)]
       .flatMap(([, link = '']) => (/^[a-z]+:/.test(link) ? [] : [normalize(join(dirname(page), link))]))

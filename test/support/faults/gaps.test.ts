@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { readList } from './choice.ts';
 import { gaps } from './gaps.ts';
 
-const page = readFileSync(new URL('../../../docs/detection.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../../docs/reference/detection.md', import.meta.url), 'utf8');
 const [, section] = page.split('\n## What is not verified\n');
 
 test.each(Object.entries(gaps))('%s is a fault of the lab, and the manual has its gap', (name, { documented }) => {

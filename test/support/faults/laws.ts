@@ -20,7 +20,7 @@ export interface Sample {
  */
 export type Miss = 'unreported' | 'unnamed' | 'false alarm' | 'stuck';
 
-/** In seconds. docs/detection.md promises the first two. */
+/** In seconds. docs/reference/detection.md promises the first two. */
 export const times = {
   toReport: 180,
   toRecover: 360,

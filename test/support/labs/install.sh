@@ -1,5 +1,5 @@
 #!/bin/bash
-# Installs the programs of the labs, as root on Debian 12. docs/testing.md lists what it changes on the machine.
+# Installs the programs of the labs, as root on Debian 12. docs/development/testing.md lists what it changes on the machine.
 #   install.sh           the packages for `npm run test:labs`
 #   install.sh AREA...   also those of test/system, and the newer releases that these areas of .ci/run need, in
 #                        ${TMPDIR:-/tmp}/rackwatch-lab

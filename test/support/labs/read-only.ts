@@ -9,9 +9,9 @@ type Server = Member | 's1';
 
 /** The first shell block below a heading of the manual's Incus page. */
 export function commandsInManual(heading: string): string {
-  const manual = readFileSync(new URL('../../../docs/incusos.md', import.meta.url), 'utf8');
+  const manual = readFileSync(new URL('../../../docs/guides/incusos.md', import.meta.url), 'utf8');
   const commands = /```sh\n(.*?)```/s.exec(manual.split(`# ${heading}\n`)[1] ?? '')?.[1];
-  if (!commands) throw new Error(`docs/incusos.md has no commands under "${heading}"`);
+  if (!commands) throw new Error(`docs/guides/incusos.md has no commands under "${heading}"`);
   return commands;
 }
 

@@ -24,7 +24,7 @@ export function explainSkippedLabs(
   return [
     'These tests need root or other programs, and were skipped:',
     ...skipped,
-    'On Debian 12, `.ci/run` as root installs what they need and runs them. See docs/testing.md.',
+    'On Debian 12, `.ci/run` as root installs what they need and runs them. See docs/development/testing.md.',
     '',
   ];
 }

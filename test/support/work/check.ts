@@ -11,7 +11,7 @@ const adviceFor = ({ callsPerScrape }: Work) => [
     ? 'These counts are the work of `serve`. If they have risen, check what your change repeats in each scrape.'
     : 'A new invariant should join an existing replay.',
   'To accept the new counts, run this file with --update. If that raises test/work-budget.json, give the reason in the',
-  'commit message. See "The work budget" in docs/testing.md.',
+  'commit message. See "The work budget" in docs/development/testing.md.',
 ];
 
 export const readBudget = (): Budget => JSON.parse(readFileSync(budgetFile, 'utf8'));

@@ -16,7 +16,7 @@ import { slowdown } from '../../support/labs/slowdown.ts';
 
 vi.setConfig({ testTimeout: 1_800_000 * slowdown });
 
-const page = readFileSync(new URL('../../../docs/rolling-reboot.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../../docs/guides/rolling-reboot.md', import.meta.url), 'utf8');
 const [documented] = /^rackwatch-reboot abydos .*/m.exec(page) ?? [];
 const loop = `bin/${documented}`;
 

@@ -81,7 +81,7 @@ test('serve requires the shown password, and status sends it only to its own rac
   expect([await errorOf(), await errorOf('--url', `${url}/`)]).toEqual(['', '']);
   expect(await errorOf('--url', `${url}/other`)).toContain('it requires a user and a password');
   // On another host, with the configuration of the manual and only the password.
-  const manual = readFileSync(new URL('../../../../docs/rolling-reboot.md', import.meta.url), 'utf8');
+  const manual = readFileSync(new URL('../../../../docs/guides/rolling-reboot.md', import.meta.url), 'utf8');
   writeFileSync(
     file,
     (/```yaml\n(.*?)```/s.exec(manual)?.[1] ?? '').replace(/http:\S+/, url).replace('-web', '-missing'),

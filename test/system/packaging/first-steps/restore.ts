@@ -8,7 +8,7 @@ import { buildPackages } from '../packages.ts';
 import { bootMonitoringHost } from './monitoring-host.ts';
 import { AUTHORITIES, type Installation } from './walk-through.ts';
 
-/** Follows the restore steps of docs/cluster-changes.md, on a new host with another address. */
+/** Follows the restore steps of docs/guides/cluster-changes.md, on a new host with another address. */
 export async function restoreOnNewHost({ host: old, login, network, tree }: Installation, address: string) {
   await old.run('sudo rackwatch accept InstanceDown instance.default.canary --until 1d');
   await old.run(block('sh', /^sudo tar --create .* etc\/rackwatch /m));

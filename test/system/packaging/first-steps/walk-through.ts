@@ -38,7 +38,7 @@ async function openReceivers(host: MonitoringHost, address: string) {
   return { inbox, sink, dialogue };
 }
 
-/** Follows docs/first-cluster.md from the token to the messages about a stopped instance. */
+/** Follows docs/quick-start.md from the token to the messages about a stopped instance. */
 export async function walkThrough({ network, onCluster, ownAddress, start, stopCommands, tokenCommand, tree }: Setup) {
   const host = await bootMonitoringHost(tree, network);
   onTestFinished(host.stop);
