@@ -14,7 +14,7 @@ import type { TargetView } from './engine/target.ts';
 import { allTargets, type FreshRead, type PoolOptions, type TargetFilter, TargetPool } from './engine/target-pool.ts';
 import type { InsightResult } from './insights/run-insight.ts';
 import { deriveForSources } from './model/derived.ts';
-import type { FailureImpact } from './model/next-failure/next-failure.ts';
+import type { FailureImpact } from './model/redundancy/next-failure/next-failure.ts';
 import { freshSources } from './preflight/coverage.ts';
 import type { Preflight } from './preflight/preflight.ts';
 import { Scraper, SELF_SOURCE } from './telemetry/scraper.ts';

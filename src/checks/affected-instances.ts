@@ -1,4 +1,4 @@
-import { instanceName } from '../model/index-of-instances.ts';
+import { instanceName } from '../model/instances/index-of-instances.ts';
 import { instanceThing } from '../model/things-of-facts.ts';
 import type { AffectedThing } from './finding.ts';
 

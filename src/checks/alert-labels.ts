@@ -1,5 +1,5 @@
 import { groupBy } from '../engine/list-at.ts';
-import { absenceLabels, absences } from '../model/survival/absences.ts';
+import { absenceLabels, absences } from '../model/redundancy/survival/absences.ts';
 import type { CheckInput } from './check.ts';
 import type { Past } from './confirmation.ts';
 import type { FaultDefinition } from './definition.ts';

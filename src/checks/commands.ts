@@ -1,5 +1,5 @@
 import { shellWord } from '../engine/shell-word.ts';
-import { isSingleServer } from '../model/extent.ts';
+import { isSingleServer } from '../model/members/cluster-size.ts';
 import { lxdFacts } from '../sources/lxd/facts.ts';
 import type { CheckInput } from './check.ts';
 import type { FaultDefinition } from './definition.ts';

@@ -1,5 +1,5 @@
 import type { FaultName } from '../engine/fault-names.ts';
-import type { InputName } from '../model/not-verified/item.ts';
+import type { InputName } from '../model/watching/not-verified/item.ts';
 import type { Applies } from './applies.ts';
 import type { Check, CheckInput } from './check.ts';
 import type { DelayRule } from './delay-rules.ts';

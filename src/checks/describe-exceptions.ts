@@ -1,4 +1,4 @@
-import { MAY_STOP, meansOff, parseSwitch } from '../model/exceptions.ts';
+import { MAY_STOP, meansOff, parseSwitch } from '../model/instances/exceptions.ts';
 import type { InstanceFacts } from '../sources/lxd/facts.ts';
 import type { FaultDefinition } from './definition.ts';
 import { faults } from './index.ts';

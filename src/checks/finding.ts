@@ -1,7 +1,7 @@
 import type { ClusterPart } from '../engine/cluster-part.ts';
 import type { FaultName } from '../engine/fault-names.ts';
 import { listAt } from '../engine/list-at.ts';
-import type { SharedStep } from '../model/paths/path.ts';
+import type { SharedStep } from '../model/network/paths/path.ts';
 import type { Thing } from '../model/things.ts';
 import { idsOfWholes, thingId } from '../model/things.ts';
 

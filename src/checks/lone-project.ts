@@ -1,4 +1,4 @@
-import { hasOnlyDefaultProject, isSingleServer } from '../model/extent.ts';
+import { hasOnlyDefaultProject, isSingleServer } from '../model/members/cluster-size.ts';
 import type { CheckInput } from './check.ts';
 import { type Finding, titleOf } from './finding.ts';
 

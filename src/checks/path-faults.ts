@@ -1,6 +1,6 @@
 import { groupBy } from '../engine/list-at.ts';
-import type { PathFaults, Step } from '../model/paths/path.ts';
-import { contains, parsePrefix } from '../model/routes/prefix.ts';
+import type { PathFaults, Step } from '../model/network/paths/path.ts';
+import { contains, parsePrefix } from '../model/routing/prefix.ts';
 import { type Thing, thingOf } from '../model/things.ts';
 import type { DatedFinding, Finding } from './finding.ts';
 

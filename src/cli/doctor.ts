@@ -1,5 +1,5 @@
 import { insights } from '../insights/index.ts';
-import { isSingleServer } from '../model/extent.ts';
+import { isSingleServer } from '../model/members/cluster-size.ts';
 import { sources } from '../sources/index.ts';
 import { createLogger } from '../telemetry/logger.ts';
 import { checkAsService } from './check-as-service.ts';

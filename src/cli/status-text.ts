@@ -3,7 +3,7 @@ import { plainText } from '../engine/plain-text.ts';
 import { shellWord } from '../engine/shell-word.ts';
 import type { ServerResponse } from '../http/responses/servers.ts';
 import type { VerdictResponse } from '../http/responses/verdict.ts';
-import type { Delivery } from '../model/delivery.ts';
+import type { Delivery } from '../model/watching/delivery.ts';
 import { formatEnd } from '../verdict/silences/acceptances/until.ts';
 import { describeCounts, stateWord } from '../verdict/text/headline.ts';
 import { alignColumns } from './layout.ts';

@@ -3,7 +3,7 @@ import { LOCAL_ALERTMANAGER } from '../config/notify.ts';
 import { type Config, clusterLabelOf } from '../config/schema.ts';
 import { codeOf, describeError, type ErrorCode } from '../engine/errors.ts';
 import { type Memory, remember } from '../engine/memory.ts';
-import type { Delivery } from '../model/delivery.ts';
+import type { Delivery } from '../model/watching/delivery.ts';
 import { type FiringAlert, JsonApi, readAlerts, readFiringAlerts } from '../protocols/prometheus/api.ts';
 
 const TIMEOUT_MS = 10_000;

@@ -3,7 +3,7 @@ import type { Config } from '../config/schema.ts';
 import { cleanTexts } from '../engine/clean-text.ts';
 import { type Clock, type MonotonicMs, waitAtMost } from '../engine/clock.ts';
 import type { Memory } from '../engine/memory.ts';
-import type { ActiveAlert, Delivery, RunningFiles } from '../model/delivery.ts';
+import type { ActiveAlert, Delivery, RunningFiles } from '../model/watching/delivery.ts';
 import { ALERTMANAGER, AlertmanagerLink, type Reading } from './alertmanager.ts';
 
 /** The rules support scrape intervals of up to two minutes. */

@@ -1,6 +1,6 @@
 import { defineInsight } from '../engine/insight.ts';
 import { gauge } from '../engine/metric.ts';
-import { listBridgePools } from '../model/bridges.ts';
+import { listBridgePools } from '../model/network/bridges.ts';
 
 const labels = ['project', 'network', 'member'] as const;
 

@@ -1,6 +1,6 @@
 import { defineInsight } from '../engine/insight.ts';
 import { gauge } from '../engine/metric.ts';
-import { findCables } from '../model/cables.ts';
+import { findCables } from '../model/network/cables.ts';
 
 const cableLabels = ['switch', 'ifName', 'member', 'device'] as const;
 

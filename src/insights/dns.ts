@@ -1,6 +1,6 @@
 import { defineInsight } from '../engine/insight.ts';
 import { gauge } from '../engine/metric.ts';
-import { anycastAnswers, servedSerials, signedZones } from '../model/dns.ts';
+import { anycastAnswers, servedSerials, signedZones } from '../model/services/dns.ts';
 import type { ServerFacts } from '../sources/dns/facts.ts';
 
 const zoneLabels = ['project', 'name', 'member', 'role', 'zone'] as const;

@@ -1,7 +1,7 @@
 import { defineInsight } from '../engine/insight.ts';
 import { emitKnown, gauge, info } from '../engine/metric.ts';
-import { listDrives, wearOf } from '../model/drives/drives.ts';
-import { symptomsOf } from '../model/drives/health.ts';
+import { listDrives, wearOf } from '../model/hardware/drives/drives.ts';
+import { symptomsOf } from '../model/hardware/drives/health.ts';
 import { isUnhealthy } from '../sources/bmc/facts.ts';
 import { errorKinds } from '../sources/lxd/facts.ts';
 

@@ -1,9 +1,9 @@
 import { defineInsight } from '../engine/insight.ts';
 import { gauge } from '../engine/metric.ts';
-import { networkNames, networksByName } from '../model/index-of-networks.ts';
 import { currentList } from '../model/known-list.ts';
-import { cutOf, type Step, type StepKind, toPath } from '../model/paths/path.ts';
-import { stepsOfGateway, stepsOfNetwork } from '../model/paths/to-internet.ts';
+import { networkNames, networksByName } from '../model/network/index-of-networks.ts';
+import { cutOf, type Step, type StepKind, toPath } from '../model/network/paths/path.ts';
+import { stepsOfGateway, stepsOfNetwork } from '../model/network/paths/to-internet.ts';
 import { ovnFacts } from '../sources/ovn/facts.ts';
 import type { JudgedInput } from './run-insight.ts';
 

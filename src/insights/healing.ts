@@ -1,8 +1,8 @@
 import { defineInsight } from '../engine/insight.ts';
 import { gauge } from '../engine/metric.ts';
 import { viewCluster } from '../model/cluster-view.ts';
-import { isHealed, mayRunTwice } from '../model/healing.ts';
-import { powerByMember } from '../model/index-of-members.ts';
+import { isHealed, mayRunTwice } from '../model/members/healing.ts';
+import { powerByMember } from '../model/members/index-of-members.ts';
 
 const memberHealed = gauge('rackwatch_member_healed', {
   help: '1 if cluster healing has evacuated the member and started its instances on other members.',

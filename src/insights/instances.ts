@@ -7,7 +7,7 @@ import {
   hasFailed,
   isInService,
   selfStoppedInstances,
-} from '../model/instances.ts';
+} from '../model/instances/instances.ts';
 import type { InstanceFacts } from '../sources/lxd/facts.ts';
 
 const labels = ['project', 'name', 'member'] as const;

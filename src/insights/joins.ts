@@ -1,7 +1,7 @@
 import { defineInsight } from '../engine/insight.ts';
 import { gauge, info } from '../engine/metric.ts';
-import { describeMembers } from '../model/joins/member-names.ts';
-import { measureJoins } from '../model/joins/misses.ts';
+import { describeMembers } from '../model/members/joins/member-names.ts';
+import { measureJoins } from '../model/members/joins/misses.ts';
 
 const memberInfo = info('rackwatch_member_info', {
   help: 'Names of a member in other systems: OVN chassis, Ceph host and BMC address.',

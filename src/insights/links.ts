@@ -1,7 +1,7 @@
 import { defineInsight } from '../engine/insight.ts';
 import { emitKnown, gauge } from '../engine/metric.ts';
 import { currentList } from '../model/known-list.ts';
-import { withWitnesses } from '../model/links.ts';
+import { withWitnesses } from '../model/network/links.ts';
 import { lxdFacts } from '../sources/lxd/facts.ts';
 
 const labels = ['member', 'device', 'role'] as const;

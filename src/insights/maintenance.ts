@@ -1,7 +1,7 @@
 import { defineInsight } from '../engine/insight.ts';
 import { type Emit, emitState, gauge } from '../engine/metric.ts';
 import { type ClusterView, viewCluster } from '../model/cluster-view.ts';
-import { type Phase, phaseOf, phases, startTimeOf } from '../model/maintenance.ts';
+import { type Phase, phaseOf, phases, startTimeOf } from '../model/members/maintenance.ts';
 
 const inMaintenance = gauge('rackwatch_member_maintenance', {
   help: '1 if the member is in maintenance, from the start of its evacuation to the end of its restore.',

@@ -1,6 +1,6 @@
 import { defineInsight } from '../engine/insight.ts';
 import { emitKnown, gauge } from '../engine/metric.ts';
-import { hostMemories } from '../model/host-memory.ts';
+import { hostMemories } from '../model/members/host-memory.ts';
 
 const labels = ['member'] as const;
 

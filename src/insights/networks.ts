@@ -1,9 +1,9 @@
 import { defineInsight, type FactsView } from '../engine/insight.ts';
 import { emitKnown, gauge, info } from '../engine/metric.ts';
 import { isRunning } from '../model/cluster-view.ts';
-import { knownInstancePorts, networkNames, portsByNetwork } from '../model/index-of-networks.ts';
-import { isMisplaced } from '../model/joins/port-locations.ts';
 import { knownList } from '../model/known-list.ts';
+import { isMisplaced } from '../model/members/joins/port-locations.ts';
+import { knownInstancePorts, networkNames, portsByNetwork } from '../model/network/index-of-networks.ts';
 import type { InstanceFacts } from '../sources/lxd/facts.ts';
 import { ovnFacts } from '../sources/ovn/facts.ts';
 

@@ -1,8 +1,8 @@
 import { defineInsight, type FactsView } from '../engine/insight.ts';
 import { info } from '../engine/metric.ts';
-import { knownInstances } from '../model/index-of-instances.ts';
-import { networkNames, networkProjectLookup } from '../model/index-of-networks.ts';
+import { knownInstances } from '../model/instances/index-of-instances.ts';
 import { knownList } from '../model/known-list.ts';
+import { networkNames, networkProjectLookup } from '../model/network/index-of-networks.ts';
 import { ovnFacts } from '../sources/ovn/facts.ts';
 
 const placementInfo = info('rackwatch_instance_placement_info', {

@@ -1,8 +1,8 @@
 import * as z from 'zod';
 import { defineInsight } from '../engine/insight.ts';
 import { gauge } from '../engine/metric.ts';
-import { toleratedFailures } from '../model/services/rows.ts';
-import { components } from '../model/services/service.ts';
+import { toleratedFailures } from '../model/redundancy/services/rows.ts';
+import { components } from '../model/redundancy/services/service.ts';
 import { configuredServices } from './services.ts';
 
 const labels = ['component', 'member', 'name'] as const;

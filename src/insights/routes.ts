@@ -2,11 +2,11 @@ import { isIP } from 'node:net';
 import * as z from 'zod';
 import { defineInsight } from '../engine/insight.ts';
 import { type Emit, gauge, info } from '../engine/metric.ts';
-import { origins } from '../model/routes/announcements.ts';
-import type { Audit } from '../model/routes/audit.ts';
-import { type Plan, planRoutes, routesOfInstances } from '../model/routes/plan.ts';
-import { parsePrefix } from '../model/routes/prefix.ts';
-import { auditRouters, routesOf } from '../model/routes.ts';
+import { origins } from '../model/routing/announcements.ts';
+import type { Audit } from '../model/routing/audit.ts';
+import { type Plan, planRoutes, routesOfInstances } from '../model/routing/plan.ts';
+import { parsePrefix } from '../model/routing/prefix.ts';
+import { auditRouters, routesOf } from '../model/routing/routes.ts';
 
 const routeLabels = ['router', 'prefix', 'nexthop'] as const;
 

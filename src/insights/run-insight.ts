@@ -4,7 +4,7 @@ import { merge } from '../engine/merge.ts';
 import type { Failure } from '../engine/snapshot.ts';
 import type { Families } from '../engine/text/family-text.ts';
 import { SampleBuffer } from '../engine/text/sample-buffer.ts';
-import type { PathFaults } from '../model/paths/path.ts';
+import type { PathFaults } from '../model/network/paths/path.ts';
 
 export interface JudgedInput extends InsightInput {
   /** The findings on the same facts, for an insight about paths. */

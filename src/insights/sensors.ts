@@ -1,6 +1,6 @@
 import { defineInsight } from '../engine/insight.ts';
 import { emitKnown, gauge } from '../engine/metric.ts';
-import { sensorsByMember } from '../model/sensors/sensors.ts';
+import { sensorsByMember } from '../model/hardware/sensors/sensors.ts';
 
 const labels = ['member', 'kind', 'sensor'] as const;
 

@@ -1,7 +1,7 @@
 import type { InsightInput } from '../engine/insight.ts';
-import type { Override, Services } from '../model/services.ts';
-import { listServices } from '../model/services.ts';
-import type { ServerMembers } from '../model/survival/server-members.ts';
+import type { Override, Services } from '../model/redundancy/services.ts';
+import { listServices } from '../model/redundancy/services.ts';
+import type { ServerMembers } from '../model/redundancy/survival/server-members.ts';
 
 interface Configs {
   readonly redundancy?: { readonly expected: readonly Override[] };

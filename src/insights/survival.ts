@@ -1,13 +1,13 @@
 import * as z from 'zod';
 import { defineInsight } from '../engine/insight.ts';
 import { type Emit, gauge, info } from '../engine/metric.ts';
-import { countServersDown } from '../model/backends.ts';
-import { switchLosses } from '../model/cables/cabled-ports.ts';
-import { absenceLabels, absences } from '../model/survival/absences.ts';
-import { instancesWithoutDestination } from '../model/survival/destinations.ts';
-import type { Loss } from '../model/survival/loss.ts';
-import { osdLosses } from '../model/survival/storage.ts';
-import { listLosses } from '../model/survival.ts';
+import { switchLosses } from '../model/network/cables/cabled-ports.ts';
+import { absenceLabels, absences } from '../model/redundancy/survival/absences.ts';
+import { instancesWithoutDestination } from '../model/redundancy/survival/destinations.ts';
+import type { Loss } from '../model/redundancy/survival/loss.ts';
+import { osdLosses } from '../model/redundancy/survival/storage.ts';
+import { listLosses } from '../model/redundancy/survival.ts';
+import { countServersDown } from '../model/services/backends.ts';
 import { configuredServices } from './services.ts';
 
 const memberLabels = ['member', 'resource', 'name'] as const;

@@ -1,6 +1,6 @@
 import { defineInsight } from '../engine/insight.ts';
 import { gauge } from '../engine/metric.ts';
-import { listUnreported } from '../model/unreported.ts';
+import { listUnreported } from '../model/watching/unreported.ts';
 
 const unreportedMetric = gauge('rackwatch_untold', {
   help: '1 for each subject that the target does not report because of its settings.',

@@ -1,10 +1,10 @@
 import { defineInsight, type FactsView } from '../engine/insight.ts';
 import { counter, type Emit, emitKnown, gauge } from '../engine/metric.ts';
-import { hostSizes } from '../model/hosts.ts';
-import { instancesByName } from '../model/index-of-instances.ts';
-import { rootDisks } from '../model/instance-disks.ts';
-import { usableMemory } from '../model/machines.ts';
-import { instanceUsages, serverCpuTime } from '../model/usage.ts';
+import { instancesByName } from '../model/instances/index-of-instances.ts';
+import { rootDisks } from '../model/instances/instance-disks.ts';
+import { usableMemory } from '../model/instances/machines.ts';
+import { instanceUsages, serverCpuTime } from '../model/instances/usage.ts';
+import { hostSizes } from '../model/members/hosts.ts';
 
 /** All families have the same labels, so that a query can divide one by another without `on`. */
 const labels = ['project', 'name', 'member'] as const;

@@ -1,6 +1,6 @@
 import { defineInsight } from '../engine/insight.ts';
 import { gauge } from '../engine/metric.ts';
-import { countMasters } from '../model/vrrp.ts';
+import { countMasters } from '../model/routing/vrrp.ts';
 
 const masters = gauge('frr_vrrp_masters', {
   help: 'Number of VRRP masters of a virtual address.',

@@ -2,7 +2,7 @@ import type { FactsView } from '../engine/insight.ts';
 import type { Derived, MemberNames } from '../engine/source.ts';
 import { probesFacts } from '../sources/probes/facts.ts';
 import type { Remembered } from './inventories/things.ts';
-import { matchMembers } from './joins/match-members.ts';
+import { matchMembers } from './members/joins/match-members.ts';
 import { rememberedTargets } from './probes/remembered.ts';
 import { probeTargets } from './probes/targets.ts';
 

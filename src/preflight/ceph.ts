@@ -1,6 +1,6 @@
 import { enumerate, plural } from '../checks/finding.ts';
-import { isFresh } from '../model/ceph-layout.ts';
-import type { OsdUnit } from '../model/services/ceph.ts';
+import type { OsdUnit } from '../model/redundancy/services/ceph.ts';
+import { isFresh } from '../model/storage/ceph-layout.ts';
 import { thingId } from '../model/things.ts';
 import { type CephFacts, cephFacts } from '../sources/ceph/facts.ts';
 import { judgeMonitorHosts } from './monitor-hosts.ts';

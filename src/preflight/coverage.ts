@@ -1,11 +1,11 @@
 import type { WatchedTarget } from '../checks/check.ts';
 import { enumerate } from '../checks/finding.ts';
 import type { FactsView } from '../engine/insight.ts';
-import { hasHiddenProjects } from '../model/index-of-instances.ts';
-import { membersByName } from '../model/index-of-members.ts';
+import { hasHiddenProjects } from '../model/instances/index-of-instances.ts';
 import { knownList } from '../model/known-list.ts';
-import type { Layer } from '../model/layers.ts';
+import { membersByName } from '../model/members/index-of-members.ts';
 import { thingId } from '../model/things.ts';
+import type { Layer } from '../model/watching/layers.ts';
 import { frrFacts } from '../sources/frr/facts.ts';
 import { lxdFacts } from '../sources/lxd/facts.ts';
 import { ovnFacts } from '../sources/ovn/facts.ts';

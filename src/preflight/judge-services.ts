@@ -1,10 +1,10 @@
 import { enumerate } from '../checks/finding.ts';
 import { groupBy } from '../engine/list-at.ts';
-import { membersByName } from '../model/index-of-members.ts';
-import type { Remainder } from '../model/services/remainder.ts';
-import { remainsWithout } from '../model/services/remainder.ts';
-import type { RebootCondition, Service, Unit } from '../model/services/service.ts';
-import type { Host } from '../model/survival/hosts.ts';
+import { membersByName } from '../model/members/index-of-members.ts';
+import type { Remainder } from '../model/redundancy/services/remainder.ts';
+import { remainsWithout } from '../model/redundancy/services/remainder.ts';
+import type { RebootCondition, Service, Unit } from '../model/redundancy/services/service.ts';
+import type { Host } from '../model/redundancy/survival/hosts.ts';
 import { UPDATE_REMEDY } from './outdated.ts';
 import { type Cluster, isOff, type Judge, type Reboot } from './reboot.ts';
 import { already, hasReason, holds, note, type Outcome, unknown, wouldFail } from './result.ts';

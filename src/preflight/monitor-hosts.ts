@@ -1,6 +1,6 @@
-import { shortName } from '../model/joins/match-members.ts';
-import { monitorsOf } from '../model/services/ceph.ts';
-import type { Locate } from '../model/survival/hosts.ts';
+import { shortName } from '../model/members/joins/match-members.ts';
+import { monitorsOf } from '../model/redundancy/services/ceph.ts';
+import type { Locate } from '../model/redundancy/survival/hosts.ts';
 import { thingId } from '../model/things.ts';
 import type { CephFacts, CephMonitorFacts } from '../sources/ceph/facts.ts';
 import { type Outcome, unknown } from './result.ts';

@@ -1,9 +1,9 @@
 import { enumerate, plural } from '../checks/finding.ts';
-import type { OsdUnit } from '../model/services/ceph.ts';
-import type { PoolService } from '../model/services/pools.ts';
-import { countDegraded, countPgs, withData } from '../model/services/pools.ts';
-import type { Remainder } from '../model/services/remainder.ts';
-import { countLeft, remainsWithout } from '../model/services/remainder.ts';
+import type { OsdUnit } from '../model/redundancy/services/ceph.ts';
+import type { PoolService } from '../model/redundancy/services/pools.ts';
+import { countDegraded, countPgs, withData } from '../model/redundancy/services/pools.ts';
+import type { Remainder } from '../model/redundancy/services/remainder.ts';
+import { countLeft, remainsWithout } from '../model/redundancy/services/remainder.ts';
 import { thingId } from '../model/things.ts';
 import type { CephPoolFacts } from '../sources/ceph/facts.ts';
 import { currentCeph } from './ceph.ts';

@@ -1,4 +1,4 @@
-import { databaseQuorum, knownDatabases, type ListedDatabase } from '../model/ovn-voters.ts';
+import { databaseQuorum, knownDatabases, type ListedDatabase } from '../model/network/ovn-voters.ts';
 import { thingId } from '../model/things.ts';
 import type { Cluster } from './reboot.ts';
 import { note, type Outcome, unknown } from './result.ts';

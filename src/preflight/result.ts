@@ -1,5 +1,5 @@
 import type { FaultName } from '../engine/fault-names.ts';
-import type { RebootCondition } from '../model/services/service.ts';
+import type { RebootCondition } from '../model/redundancy/services/service.ts';
 import type { Identity } from './identity.ts';
 
 /** Whether a member can be rebooted now, with the proof or the reasons against it. */

@@ -1,6 +1,6 @@
 import { describeCertificates } from '../checks/members/certificates.ts';
 import { DAY_MS } from '../engine/units.ts';
-import { listServedCertificates } from '../model/served-certificates.ts';
+import { listServedCertificates } from '../model/services/served-certificates.ts';
 import type { Look } from '../verdict/incidents/states/looks.ts';
 import type { LatestResult } from '../verdict/records.ts';
 

@@ -1,6 +1,6 @@
 import { affectsState, capitalized, type DatedFinding } from '../checks/finding.ts';
 import { knownList } from '../model/known-list.ts';
-import { currentLinks } from '../model/links.ts';
+import { currentLinks } from '../model/network/links.ts';
 import { listUnprobed } from '../model/probes/probes.ts';
 import { lxdFacts } from '../sources/lxd/facts.ts';
 import { serviceSources } from '../usage/measures.ts';

@@ -1,7 +1,7 @@
 import type { Finding } from '../checks/finding.ts';
 import type { ClusterPart } from '../engine/cluster-part.ts';
 import type { FactsView } from '../engine/insight.ts';
-import { networkNames } from '../model/index-of-networks.ts';
+import { networkNames } from '../model/network/index-of-networks.ts';
 import type { ThingKind } from '../model/things.ts';
 import { frrFacts } from '../sources/frr/facts.ts';
 import { switchFacts } from '../sources/switch/facts.ts';

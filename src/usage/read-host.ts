@@ -1,8 +1,8 @@
 import type { FactsView } from '../engine/insight.ts';
 import type { Snapshot } from '../engine/snapshot.ts';
-import { hostMemories } from '../model/host-memory.ts';
-import { currentNodeFacts, distinctFilesystems, nodesByMember } from '../model/hosts.ts';
-import { devicesOf, fastestFan, hottestCelsius } from '../model/sensors/sensors.ts';
+import { devicesOf, fastestFan, hottestCelsius } from '../model/hardware/sensors/sensors.ts';
+import { hostMemories } from '../model/members/host-memory.ts';
+import { currentNodeFacts, distinctFilesystems, nodesByMember } from '../model/members/hosts.ts';
 import type { Recording } from './recording.ts';
 
 /** Needs the facts of all targets, because the server stands in for node_exporter. */

@@ -1,11 +1,11 @@
 import type { FactsView } from '../engine/insight.ts';
 import type { Snapshot } from '../engine/snapshot.ts';
-import { currentNodeFacts } from '../model/hosts.ts';
-import { instanceName } from '../model/index-of-instances.ts';
-import { rootDisks } from '../model/instance-disks.ts';
-import { withReserve } from '../model/storage-pools.ts';
-import { instanceUsages, serverCpuTime } from '../model/usage.ts';
-import { listVolumes } from '../model/volumes.ts';
+import { instanceName } from '../model/instances/index-of-instances.ts';
+import { rootDisks } from '../model/instances/instance-disks.ts';
+import { instanceUsages, serverCpuTime } from '../model/instances/usage.ts';
+import { currentNodeFacts } from '../model/members/hosts.ts';
+import { withReserve } from '../model/storage/storage-pools.ts';
+import { listVolumes } from '../model/storage/volumes.ts';
 import type { LxdFacts } from '../sources/lxd/facts.ts';
 import type { Measure } from './measures.ts';
 import { readHost } from './read-host.ts';

@@ -1,9 +1,9 @@
 import type { FactsView } from '../engine/insight.ts';
-import { hostSizes } from '../model/hosts.ts';
-import { instanceName, knownInstances } from '../model/index-of-instances.ts';
-import { hostsByMember, membersByName, powerByMember } from '../model/index-of-members.ts';
-import { networkProjectLookup } from '../model/index-of-networks.ts';
+import { instanceName, knownInstances } from '../model/instances/index-of-instances.ts';
 import { knownList } from '../model/known-list.ts';
+import { hostSizes } from '../model/members/hosts.ts';
+import { hostsByMember, membersByName, powerByMember } from '../model/members/index-of-members.ts';
+import { networkProjectLookup } from '../model/network/index-of-networks.ts';
 import { lxdFacts } from '../sources/lxd/facts.ts';
 import { switchFacts } from '../sources/switch/facts.ts';
 import { type Measure, PARTIAL, serviceSources, WHOLE } from './measures.ts';

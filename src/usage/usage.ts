@@ -2,7 +2,7 @@ import { type FactsView, factsView } from '../engine/insight.ts';
 import type { Snapshot } from '../engine/snapshot.ts';
 import type { TargetView } from '../engine/target.ts';
 import { DAY_MS, HOUR_MS } from '../engine/units.ts';
-import { instanceName, knownInstances } from '../model/index-of-instances.ts';
+import { instanceName, knownInstances } from '../model/instances/index-of-instances.ts';
 import { hasGraph, isOfInstance, type Measure } from './measures.ts';
 import { recordHostMemories } from './read-host.ts';
 import { recordVolumes } from './read-lxd.ts';

@@ -1,6 +1,6 @@
 import { type Clock, systemClock } from '../engine/clock.ts';
 import { yieldIfNeeded } from '../engine/event-loop.ts';
-import { membersByName } from '../model/index-of-members.ts';
+import { membersByName } from '../model/members/index-of-members.ts';
 import { type Preflight, preparePreflight } from '../preflight/preflight.ts';
 import { allFindingsOf } from './incidents/verdict.ts';
 import type { Evaluation } from './records.ts';

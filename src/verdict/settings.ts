@@ -5,7 +5,7 @@ import { configuredInsights, settingsDigests } from '../config/load.ts';
 import { listOwnCertificates } from '../config/own-certificates.ts';
 import type { ReloadOptions } from '../config/reloader.ts';
 import type { Config } from '../config/schema.ts';
-import { describeSetup } from '../model/not-verified/setup.ts';
+import { describeSetup } from '../model/watching/not-verified/setup.ts';
 import type { InputSettings } from './findings/check-input.ts';
 import { migrateEntries, migrationTo } from './migration.ts';
 

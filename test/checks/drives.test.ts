@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { listDrives } from '../../src/model/drives/drives.ts';
+import { listDrives } from '../../src/model/hardware/drives/drives.ts';
 import { isDeleted } from '../../src/model/inventories/deleted-things.ts';
 import { listers } from '../../src/model/inventories/index.ts';
 import { notReadYet } from '../../src/protocols/daily-reads.ts';

@@ -1,6 +1,6 @@
 import type { DatedFinding } from '../../src/checks/finding.ts';
 import type { FaultName } from '../../src/engine/fault-names.ts';
-import type { RedundancyRow, ServiceRow } from '../../src/model/services/rows.ts';
+import type { RedundancyRow, ServiceRow } from '../../src/model/redundancy/services/rows.ts';
 import type { Thing, ThingKind } from '../../src/model/things.ts';
 import { thingOf } from '../../src/model/things.ts';
 /** A degraded finding. No key of its thing may contain a dot. */

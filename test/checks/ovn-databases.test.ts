@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { FactsView } from '../../src/engine/insight.ts';
-import { listNotVerified } from '../../src/model/not-verified.ts';
-import { serviceLosses } from '../../src/model/services/losses.ts';
-import { listServices } from '../../src/model/services.ts';
+import { serviceLosses } from '../../src/model/redundancy/services/losses.ts';
+import { listServices } from '../../src/model/redundancy/services.ts';
+import { listNotVerified } from '../../src/model/watching/not-verified.ts';
 import { preparePreflight } from '../../src/preflight/preflight.ts';
 import { parseClusterStatus } from '../../src/protocols/ovsdb/cluster-status.ts';
 import type { OvnClient } from '../../src/sources/ovn/client.ts';

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Finding } from '../../src/checks/finding.ts';
 import { redundancyFindings } from '../../src/checks/redundancy/missing-units.ts';
-import type { RedundancyRow, ServiceRow } from '../../src/model/services/rows.ts';
-import { rowOf } from '../../src/model/services/rows.ts';
-import type { Component, Unit } from '../../src/model/services/service.ts';
-import { hostOfInstance, hostOfMember } from '../../src/model/survival/hosts.ts';
+import type { RedundancyRow, ServiceRow } from '../../src/model/redundancy/services/rows.ts';
+import { rowOf } from '../../src/model/redundancy/services/rows.ts';
+import type { Component, Unit } from '../../src/model/redundancy/services/service.ts';
+import { hostOfInstance, hostOfMember } from '../../src/model/redundancy/survival/hosts.ts';
 import { thingOf } from '../../src/model/things.ts';
 import type { InstanceFacts } from '../../src/sources/lxd/facts.ts';
 import { findingAbout, rowNeeding } from './findings.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { cables } from '../../src/insights/cables.ts';
 import { survival } from '../../src/insights/survival.ts';
 import { findingsOf } from '../checks/judging.ts';
-import { ledgerOf } from '../model/services/ledger.ts';
+import { ledgerOf } from '../model/redundancy/services/ledger.ts';
 import { type ObservedCluster, type ObservedTarget, valuesOf } from './targets.ts';
 
 const members = ['abydos', 'langara'];

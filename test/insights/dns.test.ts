@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { dns } from '../../src/insights/dns.ts';
-import { servesDns } from '../../src/model/dns.ts';
+import { servesDns } from '../../src/model/services/dns.ts';
 import { valuesOf, viewOf } from './targets.ts';
 
 interface Given {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { joins } from '../../src/insights/joins.ts';
-import { measureJoins } from '../../src/model/joins/misses.ts';
+import { measureJoins } from '../../src/model/members/joins/misses.ts';
 import { derive, factsOf } from './facts.ts';
 
 const dns = 'ce811c54-3a6f-4382-8d64-bff4ddea7b6d';

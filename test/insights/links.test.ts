@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { links } from '../../src/insights/links.ts';
-import { meshLinks } from '../../src/model/mesh-links.ts';
+import { meshLinks } from '../../src/model/network/mesh-links.ts';
 import { findingsOf, verdictOf } from '../checks/judging.ts';
 import { linesOf, type ObservedCluster, viewOf } from './targets.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { redundancy } from '../../src/insights/redundancy.ts';
-import { ledgerOf } from '../model/services/ledger.ts';
+import { ledgerOf } from '../model/redundancy/services/ledger.ts';
 import { valuesOf } from './targets.ts';
 
 const bmc = (member: string) => ({

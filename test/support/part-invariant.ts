@@ -1,6 +1,6 @@
 import { appendFileSync } from 'node:fs';
 import type { DatedFinding } from '../../src/checks/finding.ts';
-import { listDrives } from '../../src/model/drives/drives.ts';
+import { listDrives } from '../../src/model/hardware/drives/drives.ts';
 import { findingsOf, type Verdict } from '../../src/verdict/incidents/verdict.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 import { start, viewsOf } from '../verdict/assessing.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { FailureImpact } from '../../src/model/next-failure/next-failure.ts';
+import type { FailureImpact } from '../../src/model/redundancy/next-failure/next-failure.ts';
 import { renderAt, rowsOf, textOf } from './render.ts';
 
 const impactOf = (psus: number, mons: number): FailureImpact => ({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { storageLosses } from '../../src/model/survival/storage.ts';
+import { storageLosses } from '../../src/model/redundancy/survival/storage.ts';
 import { viewOf } from '../insights/targets.ts';
 import { ceph, health, host, instance, lxd, names, osd, pool } from '../verdict/preflight/asking.ts';
 import { renderAt, rowsOf, textOf } from './render.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { CheckInput } from '../../src/checks/check.ts';
-import { listServices } from '../../src/model/services.ts';
+import { listServices } from '../../src/model/redundancy/services.ts';
 import { findingsOf, verdictOf } from '../checks/judging.ts';
 import { type ObservedCluster, viewOf } from '../insights/targets.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { listLayers } from '../../src/model/layers.ts';
+import { listLayers } from '../../src/model/watching/layers.ts';
 import { findingsOf } from '../../src/verdict/incidents/verdict.ts';
 import { targetsOf, verdictOf } from '../checks/judging.ts';
 import { viewOf } from '../insights/targets.ts';

@@ -1,8 +1,8 @@
 import pino from 'pino';
 import { expect, test } from 'vitest';
 import { expectationsConfig } from '../../src/config/expectations.ts';
-import { networkTitle } from '../../src/model/index-of-networks.ts';
-import { listServices } from '../../src/model/services.ts';
+import { networkTitle } from '../../src/model/network/index-of-networks.ts';
+import { listServices } from '../../src/model/redundancy/services.ts';
 import { preparePreflight } from '../../src/preflight/preflight.ts';
 import { Expectations } from '../../src/verdict/expectations/expectations.ts';
 import { allFindingsOf, findingsOf as listFindings, type Verdict } from '../../src/verdict/incidents/verdict.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { HasSeen } from '../../src/engine/insight.ts';
 import type { KnownThing } from '../../src/model/inventories/things.ts';
-import type { RedundancyRow } from '../../src/model/services/rows.ts';
-import { listServices } from '../../src/model/services.ts';
+import type { RedundancyRow } from '../../src/model/redundancy/services/rows.ts';
+import { listServices } from '../../src/model/redundancy/services.ts';
 import type { Verdict } from '../../src/verdict/incidents/verdict.ts';
 import { rowNeeding } from '../checks/findings.ts';
 import { targetsOf, verdictOf } from '../checks/judging.ts';

@@ -1,5 +1,5 @@
 import { unitName } from '../../../src/checks/redundancy/missing-units.ts';
-import { components } from '../../../src/model/services/service.ts';
+import { components } from '../../../src/model/redundancy/services/service.ts';
 import { texts } from './colors.ts';
 import type { Styles } from './styles.ts';
 import type { Column } from './table.ts';

@@ -1,4 +1,4 @@
-import type { Drive } from '../../model/drives/drives.ts';
+import type { Drive } from '../../model/hardware/drives/drives.ts';
 import {
   describeDrive,
   driveOfComponent,
@@ -7,10 +7,10 @@ import {
   listDrives,
   samplesOf,
   thingsOfDrive,
-} from '../../model/drives/drives.ts';
-import { symptomsOf } from '../../model/drives/health.ts';
+} from '../../model/hardware/drives/drives.ts';
+import { symptomsOf } from '../../model/hardware/drives/health.ts';
+import { sensorsOfDrive } from '../../model/hardware/sensors/sensors.ts';
 import { listMissingDrives } from '../../model/inventories/drive-things.ts';
-import { sensorsOfDrive } from '../../model/sensors/sensors.ts';
 import { isUnhealthy } from '../../sources/bmc/facts.ts';
 import type { CheckContext, CheckInput, Find } from '../check.ts';
 import type { FaultDefinition } from '../definition.ts';

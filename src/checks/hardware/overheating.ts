@@ -1,9 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { DAY_MS, MINUTE_MS } from '../../engine/units.ts';
-import { listDrives } from '../../model/drives/drives.ts';
-import { currentNodeFacts } from '../../model/hosts.ts';
-import { membersByName } from '../../model/index-of-members.ts';
-import type { Device } from '../../model/sensors/chips.ts';
+import { listDrives } from '../../model/hardware/drives/drives.ts';
+import type { Device } from '../../model/hardware/sensors/chips.ts';
 import {
   devicesOf,
   deviceThing,
@@ -12,7 +10,9 @@ import {
   marginOf,
   sensorsByMember,
   sensorsOfDrive,
-} from '../../model/sensors/sensors.ts';
+} from '../../model/hardware/sensors/sensors.ts';
+import { currentNodeFacts } from '../../model/members/hosts.ts';
+import { membersByName } from '../../model/members/index-of-members.ts';
 import type { Applies } from '../applies.ts';
 import type { CheckContext, LacksInput } from '../check.ts';
 import { defineFault, findingsOfCheck } from '../definition.ts';

@@ -6,7 +6,7 @@ import {
   REPORTING_SUPPLY,
   reportsHealth,
 } from '../../model/inventories/bmc-things.ts';
-import { isInstalled, removedSupplies } from '../../model/services/hardware.ts';
+import { isInstalled, removedSupplies } from '../../model/redundancy/services/hardware.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { BmcFacts } from '../../sources/bmc/facts.ts';
 import type { Find } from '../check.ts';

@@ -1,7 +1,6 @@
 import { familyTitle } from '../../engine/units.ts';
-import { dnsOfPort } from '../../model/bridge-dns.ts';
-import { switchesOff } from '../../model/exceptions.ts';
-import { instanceName } from '../../model/index-of-instances.ts';
+import { switchesOff } from '../../model/instances/exceptions.ts';
+import { instanceName } from '../../model/instances/index-of-instances.ts';
 import {
   addressName,
   addressSlots,
@@ -10,9 +9,10 @@ import {
   indexLostAddresses,
   isFixed,
 } from '../../model/inventories/address-things.ts';
-import { families } from '../../model/routes/announcements.ts';
-import { hasInnerAddress, lacksLease, listPorts, type Port } from '../../model/segments.ts';
-import { strandedPorts } from '../../model/stranded-ports.ts';
+import { dnsOfPort } from '../../model/network/bridge-dns.ts';
+import { hasInnerAddress, lacksLease, listPorts, type Port } from '../../model/network/segments.ts';
+import { strandedPorts } from '../../model/network/stranded-ports.ts';
+import { families } from '../../model/routing/announcements.ts';
 import { partOf, type Thing, thingId } from '../../model/things.ts';
 import { dnsThing } from '../../model/things-of-facts.ts';
 import { timing } from '../../model/timing.ts';

@@ -1,4 +1,4 @@
-import { instancesByName } from '../../model/index-of-instances.ts';
+import { instancesByName } from '../../model/instances/index-of-instances.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import type { CheckInput } from '../check.ts';
 import { choosePattern, clientOf } from '../commands.ts';

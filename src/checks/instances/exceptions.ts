@@ -1,5 +1,5 @@
-import { exceptionOf, isAllowedToStop, switchesOff } from '../../model/exceptions.ts';
-import { instanceName, instancesByName, knownInstances } from '../../model/index-of-instances.ts';
+import { exceptionOf, isAllowedToStop, switchesOff } from '../../model/instances/exceptions.ts';
+import { instanceName, instancesByName, knownInstances } from '../../model/instances/index-of-instances.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { type Check, type CheckContext, runCheck } from '../check.ts';

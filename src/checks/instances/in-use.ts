@@ -1,6 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { allInstances, instancesByName } from '../../model/index-of-instances.ts';
-import { isIdle } from '../../model/instances.ts';
+import { allInstances, instancesByName } from '../../model/instances/index-of-instances.ts';
+import { isIdle } from '../../model/instances/instances.ts';
 import type { CheckInput } from '../check.ts';
 import type { Finding } from '../finding.ts';
 

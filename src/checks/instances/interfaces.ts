@@ -1,8 +1,14 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
-import { instanceName } from '../../model/index-of-instances.ts';
+import { instanceName } from '../../model/instances/index-of-instances.ts';
 import { currentList } from '../../model/known-list.ts';
-import { type Conflict, listConflicts, listPorts, listUplinkConflicts, type Port } from '../../model/segments.ts';
+import {
+  type Conflict,
+  listConflicts,
+  listPorts,
+  listUplinkConflicts,
+  type Port,
+} from '../../model/network/segments.ts';
 import { partOf, thingOf } from '../../model/things.ts';
 import { lxdFacts, type NetworkFacts } from '../../sources/lxd/facts.ts';
 import type { CheckContext } from '../check.ts';

@@ -1,7 +1,7 @@
 import { percent } from '../../engine/units.ts';
-import { instanceName } from '../../model/index-of-instances.ts';
+import { instanceName } from '../../model/instances/index-of-instances.ts';
+import { lacksAgent, machinesWithoutAgent } from '../../model/instances/machines.ts';
 import { currentList } from '../../model/known-list.ts';
-import { lacksAgent, machinesWithoutAgent } from '../../model/machines.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { lxdFacts, type MemoryFacts } from '../../sources/lxd/facts.ts';
 import type { MissingInput } from '../check.ts';

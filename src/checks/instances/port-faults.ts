@@ -1,5 +1,5 @@
 import { groupBy } from '../../engine/list-at.ts';
-import type { Port } from '../../model/segments.ts';
+import type { Port } from '../../model/network/segments.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { CheckContext } from '../check.ts';
 import { type DatedFinding, type Fault, memberSuffix, type Wait } from '../finding.ts';

@@ -1,6 +1,6 @@
 import { isRunning } from '../../model/cluster-view.ts';
-import { instanceName, instancesByName, knownInstances } from '../../model/index-of-instances.ts';
-import { isIdle } from '../../model/instances.ts';
+import { instanceName, instancesByName, knownInstances } from '../../model/instances/index-of-instances.ts';
+import { isIdle } from '../../model/instances/instances.ts';
 import { currentList } from '../../model/known-list.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';

@@ -1,14 +1,14 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { DAY_MS, percent } from '../../engine/units.ts';
-import { instanceName } from '../../model/index-of-instances.ts';
-import { instanceDisks } from '../../model/instance-disks.ts';
+import { instanceName } from '../../model/instances/index-of-instances.ts';
+import { instanceDisks } from '../../model/instances/instance-disks.ts';
+import { lacksAgent } from '../../model/instances/machines.ts';
+import { overdueSnapshots } from '../../model/instances/upkeep.ts';
 import { currentList } from '../../model/known-list.ts';
-import { lacksAgent } from '../../model/machines.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
 import { thingOf } from '../../model/things.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
-import { overdueSnapshots } from '../../model/upkeep.ts';
 import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { type CheckInput, forEachTarget } from '../check.ts';
 import { defineFault, type FaultDefinition, inProject, projectOption, projectSuffix } from '../definition.ts';

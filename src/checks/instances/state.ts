@@ -1,13 +1,13 @@
 import { viewCluster } from '../../model/cluster-view.ts';
-import { instanceName, knownInstances } from '../../model/index-of-instances.ts';
+import { instanceName, knownInstances } from '../../model/instances/index-of-instances.ts';
 import {
   displacedInstances,
   expectsRunning,
   isInService,
   isStoppedOnPurpose,
   selfStoppedInstances,
-} from '../../model/instances.ts';
-import { instancesWithoutDestination, isPinnedToMember } from '../../model/survival/destinations.ts';
+} from '../../model/instances/instances.ts';
+import { instancesWithoutDestination, isPinnedToMember } from '../../model/redundancy/survival/destinations.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { withSeveralServers, withVirtualMachines } from '../applies.ts';

@@ -1,4 +1,4 @@
-import { knownInstances } from '../../model/index-of-instances.ts';
+import { knownInstances } from '../../model/instances/index-of-instances.ts';
 import { timing } from '../../model/timing.ts';
 import type { CheckInput } from '../check.ts';
 import { defineFault, mutedWithMember } from '../definition.ts';

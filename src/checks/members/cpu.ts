@@ -1,5 +1,5 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { currentNodeFacts, isStranger, nodesByMember } from '../../model/hosts.ts';
+import { currentNodeFacts, isStranger, nodesByMember } from '../../model/members/hosts.ts';
 import { thingOf } from '../../model/things.ts';
 import type { CheckContext } from '../check.ts';
 import { type Counter, idOfCount, totalOf } from '../counts.ts';

@@ -1,9 +1,9 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { featureWarnings } from '../../model/events/lxd.ts';
-import { isSingleServer } from '../../model/extent.ts';
-import { allInstances, instancesByName } from '../../model/index-of-instances.ts';
+import { allInstances, instancesByName } from '../../model/instances/index-of-instances.ts';
 import { currentList } from '../../model/known-list.ts';
+import { isSingleServer } from '../../model/members/cluster-size.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';

@@ -1,8 +1,8 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { gibibytes, percent } from '../../engine/units.ts';
-import { type HostMemory, hostMemories, memoryNeeds, usesMemory } from '../../model/host-memory.ts';
-import { currentNodeFacts, hasNodeExporter } from '../../model/hosts.ts';
-import { instanceName } from '../../model/index-of-instances.ts';
+import { instanceName } from '../../model/instances/index-of-instances.ts';
+import { type HostMemory, hostMemories, memoryNeeds, usesMemory } from '../../model/members/host-memory.ts';
+import { currentNodeFacts, hasNodeExporter } from '../../model/members/hosts.ts';
 import { thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { withSeveralServers } from '../applies.ts';

@@ -1,7 +1,7 @@
 import { viewCluster } from '../../model/cluster-view.ts';
-import { isHealed } from '../../model/healing.ts';
-import { reportedPhase } from '../../model/maintenance.ts';
-import { toleratedFailures } from '../../model/services/rows.ts';
+import { isHealed } from '../../model/members/healing.ts';
+import { reportedPhase } from '../../model/members/maintenance.ts';
+import { toleratedFailures } from '../../model/redundancy/services/rows.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { withSeveralServers } from '../applies.ts';

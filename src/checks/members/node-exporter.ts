@@ -1,4 +1,4 @@
-import { answeringNodes, arrayThing, zpoolThing } from '../../model/hosts.ts';
+import { answeringNodes, arrayThing, zpoolThing } from '../../model/members/hosts.ts';
 import type { NodeFacts } from '../../sources/node/facts.ts';
 import { withZfs } from '../applies.ts';
 import type { Find } from '../check.ts';

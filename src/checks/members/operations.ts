@@ -1,5 +1,5 @@
 import { HOUR_MS, MINUTE_MS } from '../../engine/units.ts';
-import { instanceName, knownInstances } from '../../model/index-of-instances.ts';
+import { instanceName, knownInstances } from '../../model/instances/index-of-instances.ts';
 import { thingOf } from '../../model/things.ts';
 import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { servedBy } from '../affected-instances.ts';

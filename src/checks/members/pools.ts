@@ -1,7 +1,7 @@
 import { percent } from '../../engine/units.ts';
-import { diskOfPool } from '../../model/hosts.ts';
 import { currentList, knownList } from '../../model/known-list.ts';
-import { type PoolUse, withReserve } from '../../model/storage-pools.ts';
+import { diskOfPool } from '../../model/members/hosts.ts';
+import { type PoolUse, withReserve } from '../../model/storage/storage-pools.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { driverOf, type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';

@@ -7,7 +7,7 @@ import {
   isSystemDisk,
   SYSTEM_MOUNTPOINTS,
   sharesSpace,
-} from '../../model/hosts.ts';
+} from '../../model/members/hosts.ts';
 import { type FilesystemFacts, type NodeFacts, nodeFacts, WRITABLE_DISK } from '../../sources/node/facts.ts';
 import type { CheckInput, Find } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';

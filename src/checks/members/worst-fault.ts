@@ -1,10 +1,10 @@
 import type { FaultName } from '../../engine/fault-names.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { type ClusterView, viewCluster } from '../../model/cluster-view.ts';
-import { isHealed, mayRunTwice } from '../../model/healing.ts';
-import { blockedDatabaseDisks } from '../../model/hosts.ts';
-import { powerByMember } from '../../model/index-of-members.ts';
-import { reportedPhase } from '../../model/maintenance.ts';
+import { isHealed, mayRunTwice } from '../../model/members/healing.ts';
+import { blockedDatabaseDisks } from '../../model/members/hosts.ts';
+import { powerByMember } from '../../model/members/index-of-members.ts';
+import { reportedPhase } from '../../model/members/maintenance.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { MemberFacts } from '../../sources/lxd/facts.ts';

@@ -1,7 +1,7 @@
 import { groupBy } from '../../engine/list-at.ts';
-import { instanceName } from '../../model/index-of-instances.ts';
-import type { Listener } from '../../model/listeners.ts';
-import { doubtAbout, formerHolders, listListeners } from '../../model/listeners.ts';
+import { instanceName } from '../../model/instances/index-of-instances.ts';
+import type { Listener } from '../../model/network/listeners.ts';
+import { doubtAbout, formerHolders, listListeners } from '../../model/network/listeners.ts';
 import { listProbes } from '../../model/probes/probes.ts';
 import { mappingsOf } from '../../model/probes/published.ts';
 import { thingId } from '../../model/things.ts';

@@ -1,10 +1,10 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
-import { describeLostCables } from '../../model/cables/describe.ts';
-import { findCables } from '../../model/cables.ts';
-import { networksByName } from '../../model/index-of-networks.ts';
-import { linksAndBonds } from '../../model/links.ts';
-import { meshLinks } from '../../model/mesh-links.ts';
+import { describeLostCables } from '../../model/network/cables/describe.ts';
+import { findCables } from '../../model/network/cables.ts';
+import { networksByName } from '../../model/network/index-of-networks.ts';
+import { linksAndBonds } from '../../model/network/links.ts';
+import { meshLinks } from '../../model/network/mesh-links.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
 import { thingId } from '../../model/things.ts';
 import { linkThing } from '../../model/things-of-facts.ts';

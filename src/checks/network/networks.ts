@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { listBridgePools } from '../../model/bridges.ts';
-import { networkTitle } from '../../model/index-of-networks.ts';
 import { currentList } from '../../model/known-list.ts';
+import { listBridgePools } from '../../model/network/bridges.ts';
+import { networkTitle } from '../../model/network/index-of-networks.ts';
 import { thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';

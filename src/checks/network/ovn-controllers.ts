@@ -1,10 +1,10 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { currentList, knownList } from '../../model/known-list.ts';
-import { chassisBehind, MAX_CONFIRMATION_DELAY_SECONDS } from '../../model/services/gateways.ts';
+import { currentVswitches } from '../../model/network/uplinks.ts';
+import { chassisBehind, MAX_CONFIRMATION_DELAY_SECONDS } from '../../model/redundancy/services/gateways.ts';
 import { thingOf } from '../../model/things.ts';
 import { timing } from '../../model/timing.ts';
-import { currentVswitches } from '../../model/uplinks.ts';
 import { ovnFacts, type VswitchFacts } from '../../sources/ovn/facts.ts';
 import { forEachTarget } from '../check.ts';
 import { ifTwoSidesRepeat, type Side } from '../conflicts.ts';

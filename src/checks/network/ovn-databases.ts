@@ -1,5 +1,5 @@
-import { listDatabases, unconfiguredMembers } from '../../model/ovn-voters.ts';
-import { createMemberLookup } from '../../model/survival/server-members.ts';
+import { listDatabases, unconfiguredMembers } from '../../model/network/ovn-voters.ts';
+import { createMemberLookup } from '../../model/redundancy/survival/server-members.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { type DatabaseServerFacts, type OvnFacts, ovnFacts } from '../../sources/ovn/facts.ts';
 import { type CheckInput, forEachTarget, type TargetInput } from '../check.ts';

@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { networkTitle } from '../../model/index-of-networks.ts';
+import { networkTitle } from '../../model/network/index-of-networks.ts';
+import { uplinkOf } from '../../model/network/uplinks.ts';
 import { thingId, thingOf } from '../../model/things.ts';
-import { uplinkOf } from '../../model/uplinks.ts';
 import { networkOfExternalPort, ovnFacts } from '../../sources/ovn/facts.ts';
 import { withSeveralServers } from '../applies.ts';
 import { forEachTarget } from '../check.ts';

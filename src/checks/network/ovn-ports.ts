@@ -1,8 +1,8 @@
 import { isRunning } from '../../model/cluster-view.ts';
-import { instanceName, instancesByUuid } from '../../model/index-of-instances.ts';
-import { networkNames, networkProjectLookup } from '../../model/index-of-networks.ts';
-import { isMisplaced } from '../../model/joins/port-locations.ts';
+import { instanceName, instancesByUuid } from '../../model/instances/index-of-instances.ts';
 import { currentList } from '../../model/known-list.ts';
+import { isMisplaced } from '../../model/members/joins/port-locations.ts';
+import { networkNames, networkProjectLookup } from '../../model/network/index-of-networks.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { missingThing } from '../../model/things-of-facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';

@@ -1,6 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { currentList } from '../../model/known-list.ts';
-import { currentVswitches } from '../../model/uplinks.ts';
+import { currentVswitches } from '../../model/network/uplinks.ts';
 import { ovnFacts, type VswitchFacts } from '../../sources/ovn/facts.ts';
 import type { Fault } from '../finding.ts';
 

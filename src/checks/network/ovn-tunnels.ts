@@ -1,7 +1,7 @@
 import { groupBy } from '../../engine/list-at.ts';
 import { currentList } from '../../model/known-list.ts';
-import { currentLinks } from '../../model/links.ts';
-import { meshLinks } from '../../model/mesh-links.ts';
+import { currentLinks } from '../../model/network/links.ts';
+import { meshLinks } from '../../model/network/mesh-links.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { linkThing } from '../../model/things-of-facts.ts';
 import { ovnFacts, type TunnelFacts } from '../../sources/ovn/facts.ts';

@@ -1,4 +1,4 @@
-import { type Cable, findCables } from '../../model/cables.ts';
+import { type Cable, findCables } from '../../model/network/cables.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { switchFacts } from '../../sources/switch/facts.ts';
 import { ifTwoSidesRepeat, type Side } from '../conflicts.ts';

@@ -1,8 +1,8 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { describeCable } from '../../model/cables/describe.ts';
-import { type Cable, findCables } from '../../model/cables.ts';
+import { describeCable } from '../../model/network/cables/describe.ts';
+import { type Cable, findCables } from '../../model/network/cables.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
-import { linkedPorts } from '../../model/services/switches.ts';
+import { linkedPorts } from '../../model/redundancy/services/switches.ts';
 import { thingId } from '../../model/things.ts';
 import { linkThing, portThing } from '../../model/things-of-facts.ts';
 import { switchFacts } from '../../sources/switch/facts.ts';

@@ -1,4 +1,4 @@
-import { linkedPorts } from '../../model/services/switches.ts';
+import { linkedPorts } from '../../model/redundancy/services/switches.ts';
 import { type SwitchFacts, switchFacts, type TransceiverFacts } from '../../sources/switch/facts.ts';
 import { type Find, forEachTarget, type TargetInput } from '../check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';

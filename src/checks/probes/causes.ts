@@ -1,24 +1,24 @@
 import { bracketIPv6 } from '../../engine/brackets.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
-import { dnsOfPort } from '../../model/bridge-dns.ts';
 import { isRunning } from '../../model/cluster-view.ts';
-import { instancesByName } from '../../model/index-of-instances.ts';
-import { networkOfNic } from '../../model/index-of-networks.ts';
-import { isIdle } from '../../model/instances.ts';
+import { instancesByName } from '../../model/instances/index-of-instances.ts';
+import { isIdle } from '../../model/instances/instances.ts';
+import { dnsOfPort } from '../../model/network/bridge-dns.ts';
+import { networkOfNic } from '../../model/network/index-of-networks.ts';
 import {
   familyOfProbe,
   isBesideCluster,
   isOutside,
   stepsToAddress,
   stepsToInstance,
-} from '../../model/paths/from-client.ts';
-import type { PathFaults, Step } from '../../model/paths/path.ts';
-import { pathsToDisks } from '../../model/paths/to-disks.ts';
+} from '../../model/network/paths/from-client.ts';
+import type { PathFaults, Step } from '../../model/network/paths/path.ts';
+import { pathsToDisks } from '../../model/network/paths/to-disks.ts';
 import { networkNameOf } from '../../model/probes/internet.ts';
 import { listProbes, type PlacedProbe } from '../../model/probes/probes.ts';
 import { mappingsOf } from '../../model/probes/published.ts';
-import { servedCertificateThing } from '../../model/served-certificates.ts';
+import { servedCertificateThing } from '../../model/services/served-certificates.ts';
 import { type Thing, thingOf } from '../../model/things.ts';
 import { dnsThing, instanceThing, programThing } from '../../model/things-of-facts.ts';
 import { timing } from '../../model/timing.ts';

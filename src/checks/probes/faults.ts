@@ -1,5 +1,5 @@
-import { knownInstances } from '../../model/index-of-instances.ts';
-import { knowsNetworks } from '../../model/index-of-networks.ts';
+import { knownInstances } from '../../model/instances/index-of-instances.ts';
+import { knowsNetworks } from '../../model/network/index-of-networks.ts';
 import type { PlacedProbe } from '../../model/probes/probes.ts';
 import { listProbes, reasonOf } from '../../model/probes/probes.ts';
 import { probeTargets } from '../../model/probes/targets.ts';

@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { MINUTE_MS } from '../../engine/units.ts';
 import { isRunning } from '../../model/cluster-view.ts';
-import { instanceName, knownInstances } from '../../model/index-of-instances.ts';
+import { instanceName, knownInstances } from '../../model/instances/index-of-instances.ts';
 import type { PlacedProbe } from '../../model/probes/probes.ts';
 import { enumerate } from '../finding.ts';
 

@@ -1,9 +1,9 @@
 import { MINUTE_MS } from '../../engine/units.ts';
-import { dnsOfPort } from '../../model/bridge-dns.ts';
 import { isRunning } from '../../model/cluster-view.ts';
-import { instancesByName } from '../../model/index-of-instances.ts';
-import { networkOfNic } from '../../model/index-of-networks.ts';
-import { pathsToInternet } from '../../model/paths/to-internet.ts';
+import { instancesByName } from '../../model/instances/index-of-instances.ts';
+import { dnsOfPort } from '../../model/network/bridge-dns.ts';
+import { networkOfNic } from '../../model/network/index-of-networks.ts';
+import { pathsToInternet } from '../../model/network/paths/to-internet.ts';
 import { cannotResolve, isProven, listInternetResults, networkNameOf } from '../../model/probes/internet.ts';
 import { thingOf } from '../../model/things.ts';
 import { dnsThing } from '../../model/things-of-facts.ts';

@@ -1,10 +1,9 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { familyTitle } from '../../engine/units.ts';
-import { isSingleServer } from '../../model/extent.ts';
-import { instanceName } from '../../model/index-of-instances.ts';
-import { networkOfNic } from '../../model/index-of-networks.ts';
-import { isIdle } from '../../model/instances.ts';
-import { oncePerView } from '../../model/once-per-view.ts';
+import { instanceName } from '../../model/instances/index-of-instances.ts';
+import { isIdle } from '../../model/instances/instances.ts';
+import { isSingleServer } from '../../model/members/cluster-size.ts';
+import { networkOfNic } from '../../model/network/index-of-networks.ts';
 import {
   familyOfProbe,
   isBesideCluster,
@@ -12,8 +11,9 @@ import {
   nicOfProbe,
   stepsToAddress,
   stepsToInstance,
-} from '../../model/paths/from-client.ts';
-import type { PathFaults } from '../../model/paths/path.ts';
+} from '../../model/network/paths/from-client.ts';
+import type { PathFaults } from '../../model/network/paths/path.ts';
+import { oncePerView } from '../../model/once-per-view.ts';
 import { listProbes, type PlacedProbe } from '../../model/probes/probes.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import type { CheckContext } from '../check.ts';

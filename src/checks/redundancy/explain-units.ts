@@ -1,5 +1,5 @@
-import type { Service } from '../../model/services/service.ts';
-import { thingsOfHost } from '../../model/survival/hosts.ts';
+import type { Service } from '../../model/redundancy/services/service.ts';
+import { thingsOfHost } from '../../model/redundancy/survival/hosts.ts';
 import type { Thing, ThingKind } from '../../model/things.ts';
 import type { Finding } from '../finding.ts';
 

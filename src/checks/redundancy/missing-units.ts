@@ -1,9 +1,9 @@
 import type { ClusterPart } from '../../engine/cluster-part.ts';
 import { familyTitle } from '../../engine/units.ts';
-import { allAddressesOf } from '../../model/routes/prefix.ts';
-import type { RedundancyRow, ServiceRow } from '../../model/services/rows.ts';
-import { toleratedFailures } from '../../model/services/rows.ts';
-import type { Component } from '../../model/services/service.ts';
+import type { RedundancyRow, ServiceRow } from '../../model/redundancy/services/rows.ts';
+import { toleratedFailures } from '../../model/redundancy/services/rows.ts';
+import type { Component } from '../../model/redundancy/services/service.ts';
+import { allAddressesOf } from '../../model/routing/prefix.ts';
 import { partOf, thingOf } from '../../model/things.ts';
 import type { CheckInput, Find } from '../check.ts';
 import type { SelectFindings } from '../definition.ts';

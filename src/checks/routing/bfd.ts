@@ -1,6 +1,6 @@
-import { createMemberLookup } from '../../model/survival/server-members.ts';
+import { createMemberLookup } from '../../model/redundancy/survival/server-members.ts';
+import { isLinkLocal } from '../../model/routing/vrrp.ts';
 import { thingId, thingOf } from '../../model/things.ts';
-import { isLinkLocal } from '../../model/vrrp.ts';
 import { type FrrBfdSession, frrFacts } from '../../sources/frr/facts.ts';
 import { withBfd } from '../applies.ts';
 import { forEachTarget } from '../check.ts';

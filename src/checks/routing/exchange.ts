@@ -9,10 +9,10 @@ import {
   sessionRoutes,
   sessionRoutesName,
 } from '../../model/inventories/connectivity-things.ts';
-import { families } from '../../model/routes/announcements.ts';
-import { droppedFamilies } from '../../model/routes/forwarding.ts';
-import { allAddressesOf, familyOf } from '../../model/routes/prefix.ts';
-import { idsOfUnusableRoutes } from '../../model/routes/unusable.ts';
+import { families } from '../../model/routing/announcements.ts';
+import { droppedFamilies } from '../../model/routing/forwarding.ts';
+import { allAddressesOf, familyOf } from '../../model/routing/prefix.ts';
+import { idsOfUnusableRoutes } from '../../model/routing/unusable.ts';
 import { partOf, thingId, thingOf } from '../../model/things.ts';
 import { sessionThing } from '../../model/things-of-facts.ts';
 import { defaultRoutes, directions, frrFacts } from '../../sources/frr/facts.ts';

@@ -1,9 +1,9 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { instanceName } from '../../model/index-of-instances.ts';
-import { memberThatMoves } from '../../model/maintenance.ts';
-import { announcersByPrefix, instancesByPrefix } from '../../model/routes/plan.ts';
-import { listAnnouncingSessions, listLostSessions } from '../../model/routes/sessions.ts';
-import { idsOfUnusableRoutes, unusableRoutes } from '../../model/routes/unusable.ts';
+import { instanceName } from '../../model/instances/index-of-instances.ts';
+import { memberThatMoves } from '../../model/members/maintenance.ts';
+import { announcersByPrefix, instancesByPrefix } from '../../model/routing/plan.ts';
+import { listAnnouncingSessions, listLostSessions } from '../../model/routing/sessions.ts';
+import { idsOfUnusableRoutes, unusableRoutes } from '../../model/routing/unusable.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { CheckInput } from '../check.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';

@@ -1,9 +1,9 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { membersByName } from '../../model/index-of-members.ts';
+import { membersByName } from '../../model/members/index-of-members.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
-import { listHostSessions } from '../../model/routes/sessions.ts';
-import { createPeerMemberLookup, findRouterOf, instancesOfRouters } from '../../model/survival/absences.ts';
-import { createMemberLookup } from '../../model/survival/server-members.ts';
+import { createPeerMemberLookup, findRouterOf, instancesOfRouters } from '../../model/redundancy/survival/absences.ts';
+import { createMemberLookup } from '../../model/redundancy/survival/server-members.ts';
+import { listHostSessions } from '../../model/routing/sessions.ts';
 import { thingId } from '../../model/things.ts';
 import { instanceThing, sessionThing } from '../../model/things-of-facts.ts';
 import { type FrrPeer, frrFacts } from '../../sources/frr/facts.ts';

@@ -1,6 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
+import { countMasters } from '../../model/routing/vrrp.ts';
 import { thingOf } from '../../model/things.ts';
-import { countMasters } from '../../model/vrrp.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import { withVrrp } from '../applies.ts';
 import { ifTwoSidesRepeat, type Side } from '../conflicts.ts';

@@ -1,5 +1,4 @@
 import { groupBy } from '../../engine/list-at.ts';
-import { knowsNetworks } from '../../model/index-of-networks.ts';
 import {
   ADVERTISED_PREFIX,
   prefixName,
@@ -8,10 +7,11 @@ import {
   withProvider,
 } from '../../model/inventories/advertised-things.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
-import { isPrefixIdle } from '../../model/routes/owners.ts';
-import { instancesByPrefix } from '../../model/routes/plan.ts';
-import { contains, familyOf, parsePrefix } from '../../model/routes/prefix.ts';
-import { idsOfUnusableRoutes } from '../../model/routes/unusable.ts';
+import { knowsNetworks } from '../../model/network/index-of-networks.ts';
+import { isPrefixIdle } from '../../model/routing/owners.ts';
+import { instancesByPrefix } from '../../model/routing/plan.ts';
+import { contains, familyOf, parsePrefix } from '../../model/routing/prefix.ts';
+import { idsOfUnusableRoutes } from '../../model/routing/unusable.ts';
 import type { Thing } from '../../model/things.ts';
 import { partOf, thingId, thingOf } from '../../model/things.ts';
 import { sessionThing } from '../../model/things-of-facts.ts';

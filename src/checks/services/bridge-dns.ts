@@ -1,6 +1,6 @@
 import { shellWord } from '../../engine/shell-word.ts';
-import { type BridgeDns, bridgeDnsByServer } from '../../model/bridge-dns.ts';
-import { isSingleServer } from '../../model/extent.ts';
+import { isSingleServer } from '../../model/members/cluster-size.ts';
+import { type BridgeDns, bridgeDnsByServer } from '../../model/network/bridge-dns.ts';
 import { thingId } from '../../model/things.ts';
 import { dnsThing } from '../../model/things-of-facts.ts';
 import { lxdFacts, type NetworkFacts } from '../../sources/lxd/facts.ts';

@@ -1,5 +1,5 @@
 import { DAY_MS, HOUR_MS } from '../../engine/units.ts';
-import { type CertificateInUse, listServedCertificates, validityOf } from '../../model/served-certificates.ts';
+import { type CertificateInUse, listServedCertificates, validityOf } from '../../model/services/served-certificates.ts';
 import { defineFault, type FaultDefinition } from '../definition.ts';
 import { enumerate, type Fault, plural } from '../finding.ts';
 import { amountLimit, ratioLimit } from '../limit.ts';

@@ -1,6 +1,6 @@
 import type { Service } from '../../config/services.ts';
-import { bridgeDnsByServer } from '../../model/bridge-dns.ts';
-import { anycastAnswers, type DnsServerFacts, dnsServers } from '../../model/dns.ts';
+import { bridgeDnsByServer } from '../../model/network/bridge-dns.ts';
+import { anycastAnswers, type DnsServerFacts, dnsServers } from '../../model/services/dns.ts';
 import { thingId } from '../../model/things.ts';
 import { dnsThing } from '../../model/things-of-facts.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';

@@ -6,7 +6,7 @@ import {
   MAX_TRANSFER_MS,
   type ServedSerial,
   servedSerials,
-} from '../../model/dns.ts';
+} from '../../model/services/dns.ts';
 import { partOf, thingId } from '../../model/things.ts';
 import { dnsThing } from '../../model/things-of-facts.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';

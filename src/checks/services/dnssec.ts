@@ -1,5 +1,5 @@
 import { listAt } from '../../engine/list-at.ts';
-import { dnsServers, signedZones } from '../../model/dns.ts';
+import { dnsServers, signedZones } from '../../model/services/dns.ts';
 import { thingOf } from '../../model/things.ts';
 import type { Signature } from '../../sources/dns/facts.ts';
 import type { CheckInput } from '../check.ts';

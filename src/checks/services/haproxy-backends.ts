@@ -1,6 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
-import { type Backend, backendsOf } from '../../model/backends.ts';
+import { type Backend, backendsOf } from '../../model/services/backends.ts';
 import { partOf, thingOf } from '../../model/things.ts';
 import { programThing } from '../../model/things-of-facts.ts';
 import { haproxyFacts } from '../../sources/haproxy/facts.ts';

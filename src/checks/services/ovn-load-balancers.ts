@@ -1,8 +1,8 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { isRunning } from '../../model/cluster-view.ts';
-import { instanceName, instancesByUuid } from '../../model/index-of-instances.ts';
-import { networkTitle } from '../../model/index-of-networks.ts';
-import { listListeners } from '../../model/listeners.ts';
+import { instanceName, instancesByUuid } from '../../model/instances/index-of-instances.ts';
+import { networkTitle } from '../../model/network/index-of-networks.ts';
+import { listListeners } from '../../model/network/listeners.ts';
 import type { Thing } from '../../model/things.ts';
 import { thingOf } from '../../model/things.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';

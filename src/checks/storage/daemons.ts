@@ -1,6 +1,6 @@
-import { isMemberDown } from '../../model/index-of-members.ts';
-import { monitorsOf } from '../../model/services/ceph.ts';
-import { majorityOf } from '../../model/services/service.ts';
+import { isMemberDown } from '../../model/members/index-of-members.ts';
+import { monitorsOf } from '../../model/redundancy/services/ceph.ts';
+import { majorityOf } from '../../model/redundancy/services/service.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../check.ts';

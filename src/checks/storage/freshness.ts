@@ -1,4 +1,4 @@
-import { isFresh } from '../../model/ceph-layout.ts';
+import { isFresh } from '../../model/storage/ceph-layout.ts';
 import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import { type Find, type FindOnTarget, forEachTarget } from '../check.ts';
 import { asConfirmed } from '../confirmation.ts';

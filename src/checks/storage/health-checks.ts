@@ -1,7 +1,7 @@
-import { describeCheck } from '../../model/ceph-checks.ts';
-import { mayHoldData } from '../../model/ceph-layout.ts';
-import { listDrives } from '../../model/drives/drives.ts';
-import { UNKNOWN_POOL } from '../../model/paths/path.ts';
+import { listDrives } from '../../model/hardware/drives/drives.ts';
+import { UNKNOWN_POOL } from '../../model/network/paths/path.ts';
+import { describeCheck } from '../../model/storage/ceph-checks.ts';
+import { mayHoldData } from '../../model/storage/ceph-layout.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { missingThing } from '../../model/things-of-facts.ts';
 import type { CephCheckFacts, CephFacts } from '../../sources/ceph/facts.ts';

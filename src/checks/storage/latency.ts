@@ -1,4 +1,4 @@
-import { mayHoldData } from '../../model/ceph-layout.ts';
+import { mayHoldData } from '../../model/storage/ceph-layout.ts';
 import type { Thing } from '../../model/things.ts';
 import { opaqueThing, thingId, thingOf } from '../../model/things.ts';
 import type { CephFacts } from '../../sources/ceph/facts.ts';

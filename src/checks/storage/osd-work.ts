@@ -1,5 +1,5 @@
-import { isOsdUp, takesData } from '../../model/ceph-layout.ts';
-import { countPgs } from '../../model/services/pools.ts';
+import { countPgs } from '../../model/redundancy/services/pools.ts';
+import { isOsdUp, takesData } from '../../model/storage/ceph-layout.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { CephFacts, CephOsdFacts, CephPoolFacts } from '../../sources/ceph/facts.ts';
 import type { CheckInput } from '../check.ts';

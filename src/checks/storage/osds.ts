@@ -1,6 +1,6 @@
-import { isOsdUp } from '../../model/ceph-layout.ts';
-import { drivesOfDaemon, nameWithBay } from '../../model/drives/drives.ts';
+import { drivesOfDaemon, nameWithBay } from '../../model/hardware/drives/drives.ts';
 import { currentList } from '../../model/known-list.ts';
+import { isOsdUp } from '../../model/storage/ceph-layout.ts';
 import { thingId } from '../../model/things.ts';
 import { type CephFacts, type CephOsdFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import type { Find, TargetInput } from '../check.ts';

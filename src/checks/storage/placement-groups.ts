@@ -1,7 +1,7 @@
-import { onlineMembers } from '../../model/index-of-members.ts';
-import { UNKNOWN_POOL } from '../../model/paths/path.ts';
-import type { PoolService } from '../../model/services/pools.ts';
-import { hasEnoughLeft } from '../../model/services/remainder.ts';
+import { onlineMembers } from '../../model/members/index-of-members.ts';
+import { UNKNOWN_POOL } from '../../model/network/paths/path.ts';
+import type { PoolService } from '../../model/redundancy/services/pools.ts';
+import { hasEnoughLeft } from '../../model/redundancy/services/remainder.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { CephPoolFacts } from '../../sources/ceph/facts.ts';
 import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';

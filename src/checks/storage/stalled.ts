@@ -1,4 +1,4 @@
-import { isFresh } from '../../model/ceph-layout.ts';
+import { isFresh } from '../../model/storage/ceph-layout.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { CephFacts } from '../../sources/ceph/facts.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';

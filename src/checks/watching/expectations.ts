@@ -1,6 +1,6 @@
 import type { ClusterPart } from '../../engine/cluster-part.ts';
 import type { FactsView } from '../../engine/insight.ts';
-import { describeDrive } from '../../model/drives/drives.ts';
+import { describeDrive } from '../../model/hardware/drives/drives.ts';
 import { isConnectivity } from '../../model/inventories/connectivity-things.ts';
 import { instanceOfTarget } from '../../model/inventories/deleted-things.ts';
 import { listMissingDrives } from '../../model/inventories/drive-things.ts';

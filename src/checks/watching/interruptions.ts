@@ -1,5 +1,5 @@
-import type { Delivery } from '../../model/delivery.ts';
 import { thingOf } from '../../model/things.ts';
+import type { Delivery } from '../../model/watching/delivery.ts';
 import type { CheckContext } from '../check.ts';
 import { defineFault } from '../definition.ts';
 import { actionWithHint, type Fault } from '../finding.ts';

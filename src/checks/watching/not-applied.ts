@@ -1,5 +1,5 @@
-import { alertingPrograms } from '../../model/delivery.ts';
 import { thingOf } from '../../model/things.ts';
+import { alertingPrograms } from '../../model/watching/delivery.ts';
 import type { CheckContext } from '../check.ts';
 import { defineFault } from '../definition.ts';
 import { actionWithHint, type Fault } from '../finding.ts';

@@ -1,5 +1,5 @@
-import type { OutdatedSetting } from '../../model/outdated/setting.ts';
 import { type Thing, thingOf } from '../../model/things.ts';
+import type { OutdatedSetting } from '../../model/watching/outdated/setting.ts';
 import { awaitsFirstRead } from '../check.ts';
 import { defineFault } from '../definition.ts';
 import { enumerate, type Fault, type Finding } from '../finding.ts';

@@ -1,5 +1,5 @@
-import { blockedDatabaseDisks } from '../../model/hosts.ts';
-import { powerByMember } from '../../model/index-of-members.ts';
+import { blockedDatabaseDisks } from '../../model/members/hosts.ts';
+import { powerByMember } from '../../model/members/index-of-members.ts';
 import { listProbes, type PlacedProbe } from '../../model/probes/probes.ts';
 import { thingId } from '../../model/things.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';

@@ -1,5 +1,5 @@
 import { viewCluster } from '../../model/cluster-view.ts';
-import { DEFAULT_VOTER_COUNT, isVoter } from '../../model/services/lxd.ts';
+import { DEFAULT_VOTER_COUNT, isVoter } from '../../model/redundancy/services/lxd.ts';
 import { thingId } from '../../model/things.ts';
 import type { CheckInput, WatchedTarget } from '../check.ts';
 import { enumerate, type Fault } from '../finding.ts';

@@ -2,7 +2,7 @@ import type { ClusterPart, SourceProfile } from '../../engine/cluster-part.ts';
 import { isPinMismatch } from '../../engine/errors.ts';
 import { type CollectorOutcome, findLoginError, isRefusal } from '../../engine/snapshot.ts';
 import { ageMsOf, type TargetView } from '../../engine/target.ts';
-import { otherServerOf } from '../../model/outdated.ts';
+import { otherServerOf } from '../../model/watching/outdated.ts';
 import type { WatchedTarget } from '../check.ts';
 
 const unknownSource: SourceProfile = {

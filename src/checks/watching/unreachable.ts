@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { findCables } from '../../model/cables.ts';
-import { homeMemberOf, instancesByName } from '../../model/index-of-instances.ts';
-import { instancesOfRouters } from '../../model/survival/absences.ts';
+import { homeMemberOf, instancesByName } from '../../model/instances/index-of-instances.ts';
+import { findCables } from '../../model/network/cables.ts';
+import { instancesOfRouters } from '../../model/redundancy/survival/absences.ts';
 import { partOf, thingId, thingOf } from '../../model/things.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';

@@ -4,7 +4,7 @@ import { loadConfig } from '../../config/load.ts';
 import { ConfigError } from '../../config/problems.ts';
 import type { Config } from '../../config/schema.ts';
 import { insights } from '../../insights/index.ts';
-import { alertingPrograms } from '../../model/delivery.ts';
+import { alertingPrograms } from '../../model/watching/delivery.ts';
 import { sources } from '../../sources/index.ts';
 import { checkAsService, hasChangedUnit } from '../check-as-service.ts';
 import { type Host, hasServiceUnit, isServiceConfig, runsSystemd } from '../host.ts';

@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { describeError } from '../../engine/errors.ts';
-import type { AlertingProgram } from '../../model/delivery.ts';
+import type { AlertingProgram } from '../../model/watching/delivery.ts';
 import { version } from '../../version.ts';
 import type { Host } from '../host.ts';
 import { startService } from '../init/service.ts';

@@ -5,7 +5,7 @@ import { type Config, clusterLabelOf } from '../../config/schema.ts';
 import type { AlertmanagerLink } from '../../delivery/alertmanager.ts';
 import type { CompareFiles } from '../../delivery/watcher.ts';
 import { shellWord } from '../../engine/shell-word.ts';
-import type { AlertingProgram, FileState } from '../../model/delivery.ts';
+import type { AlertingProgram, FileState } from '../../model/watching/delivery.ts';
 import { readLoadedRules } from '../../protocols/prometheus/rules.ts';
 import { SERVICE_FOLDER } from '../default-config.ts';
 import { findDigests, hashOf, isSameDigest } from './digest.ts';

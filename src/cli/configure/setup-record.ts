@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import * as z from 'zod';
 import { readJsonFile, tryReadText } from '../../config/configured-file.ts';
 import { type Config, clusterLabelOf } from '../../config/schema.ts';
-import { alertingPrograms } from '../../model/delivery.ts';
+import { alertingPrograms } from '../../model/watching/delivery.ts';
 import { replaceFile } from '../replace-file.ts';
 import { formatDigest } from './digest.ts';
 import { describeSite, type Site } from './site.ts';

@@ -1,6 +1,6 @@
 import type { ProxyConfig } from '../../config/proxy.ts';
 import { type Config, clusterLabelOf } from '../../config/schema.ts';
-import type { AlertingProgram } from '../../model/delivery.ts';
+import type { AlertingProgram } from '../../model/watching/delivery.ts';
 import { localAddressOf } from '../listen-address.ts';
 import type { Digest } from './digest.ts';
 

@@ -1,6 +1,6 @@
 import { createHmac } from 'node:crypto';
 import type { Config } from '../../config/schema.ts';
-import type { AlertingProgram } from '../../model/delivery.ts';
+import type { AlertingProgram } from '../../model/watching/delivery.ts';
 import { WebUrl } from '../../protocols/http/web-url.ts';
 import { Secret } from '../../protocols/secret.ts';
 import { groupsOf } from '../../rules/rule.ts';

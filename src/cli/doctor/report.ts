@@ -1,8 +1,8 @@
 import type { VerdictState } from '../../checks/finding.ts';
 import type { ErrorCode } from '../../engine/errors.ts';
-import type { JoinName } from '../../model/joins/misses.ts';
-import type { Layer } from '../../model/layers.ts';
-import type { NextFailure } from '../../model/next-failure/next-failure.ts';
+import type { JoinName } from '../../model/members/joins/misses.ts';
+import type { NextFailure } from '../../model/redundancy/next-failure/next-failure.ts';
+import type { Layer } from '../../model/watching/layers.ts';
 import type { UnconfiguredSource } from '../alerts/not-configured.ts';
 import type { Duplicate } from './duplicates.ts';
 import type { ProbeReport } from './probes.ts';

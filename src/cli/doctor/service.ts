@@ -1,4 +1,4 @@
-import type { Delivery } from '../../model/delivery.ts';
+import type { Delivery } from '../../model/watching/delivery.ts';
 import { openRackwatchApi } from '../running-rackwatch.ts';
 
 const TIMEOUT_MS = 5000;

@@ -1,4 +1,4 @@
-import { titleOnSingleServer } from '../../model/extent.ts';
+import { titleOnSingleServer } from '../../model/members/cluster-size.ts';
 import { isMismatch, type Report } from './report.ts';
 
 /** The part of the report that the text shows for one server. It keeps all problems, and all that is not verified. */

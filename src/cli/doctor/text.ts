@@ -1,8 +1,12 @@
 import { enumerate } from '../../checks/finding.ts';
-import { describeCheck } from '../../model/ceph-checks.ts';
-import { type JoinName, joinDescriptions } from '../../model/joins/misses.ts';
-import type { NextFailure } from '../../model/next-failure/next-failure.ts';
-import { describeMemberLoss, describeOsdLoss, describeRedundancy } from '../../model/next-failure/next-failure-text.ts';
+import { type JoinName, joinDescriptions } from '../../model/members/joins/misses.ts';
+import type { NextFailure } from '../../model/redundancy/next-failure/next-failure.ts';
+import {
+  describeMemberLoss,
+  describeOsdLoss,
+  describeRedundancy,
+} from '../../model/redundancy/next-failure/next-failure-text.ts';
+import { describeCheck } from '../../model/storage/ceph-checks.ts';
 import type { UnconfiguredSource } from '../alerts/not-configured.ts';
 import { alignColumns, type Line, red, renderSections, section, wrapNames } from '../layout.ts';
 import type { Duplicate } from './duplicates.ts';

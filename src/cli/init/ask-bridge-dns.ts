@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import { describeError } from '../../engine/errors.ts';
-import { canonicalAddress, contains, parsePrefix } from '../../model/routes/prefix.ts';
+import { canonicalAddress, contains, parsePrefix } from '../../model/routing/prefix.ts';
 import { gatewayNameOf, readDnsSettings } from '../../protocols/lxd/bridge-dns.ts';
 import type { Network, NetworkState } from '../../protocols/lxd/network-api.ts';
 import { groupsOf } from '../../sources/dns/config.ts';

@@ -1,7 +1,7 @@
 import { isIP, isIPv6 } from 'node:net';
 import { stripBrackets } from '../../engine/brackets.ts';
 import { systemClock } from '../../engine/clock.ts';
-import { addressBits, formatAddress, type Prefix, parsePrefix } from '../../model/routes/prefix.ts';
+import { addressBits, formatAddress, type Prefix, parsePrefix } from '../../model/routing/prefix.ts';
 import { normalizeHost } from '../../protocols/address.ts';
 import { readSystemUuids } from '../../protocols/ipmi/discovery.ts';
 import { RMCP_PORT, udpTransport } from '../../protocols/ipmi/transport.ts';

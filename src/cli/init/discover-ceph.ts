@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import { bracketIPv6, stripBrackets } from '../../engine/brackets.ts';
-import { shortName } from '../../model/joins/match-members.ts';
+import { shortName } from '../../model/members/joins/match-members.ts';
 import type { Lookups } from './lookups.ts';
 
 /** A member, or an instance that may run daemons of Ceph. */

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import type { LayerUsers } from '../../model/layers.ts';
+import type { LayerUsers } from '../../model/watching/layers.ts';
 import { acmeDomainsOf, usesAcme } from '../../protocols/lxd/acme.ts';
 import type { Instance, Project, Resources, ServerName, StoragePool } from '../../protocols/lxd/api.ts';
 import type { LxdCluster } from '../../protocols/lxd/cluster.ts';

@@ -1,5 +1,5 @@
 import { describeError, isPinMismatch } from '../../engine/errors.ts';
-import { listLayersOf } from '../../model/layers.ts';
+import { listLayersOf } from '../../model/watching/layers.ts';
 import { serverTitles } from '../../protocols/lxd/api.ts';
 import { shakeHands } from '../../protocols/tls/handshake.ts';
 import { findAuthority } from '../trust/authority.ts';

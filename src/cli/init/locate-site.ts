@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import type { FactsView } from '../../engine/insight.ts';
-import { instanceName } from '../../model/index-of-instances.ts';
+import { instanceName } from '../../model/instances/index-of-instances.ts';
 import { locateAddress } from '../../model/probes/probes.ts';
 import { listWebPorts, type WebPort } from '../../model/probes/sites.ts';
 import type { Network } from '../../protocols/probe/network.ts';

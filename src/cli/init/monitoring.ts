@@ -5,7 +5,7 @@ import { LOCAL_ALERTMANAGER } from '../../config/notify.ts';
 import type { Config } from '../../config/schema.ts';
 import { describeError } from '../../engine/errors.ts';
 import { insights } from '../../insights/index.ts';
-import { alertingPrograms } from '../../model/delivery.ts';
+import { alertingPrograms } from '../../model/watching/delivery.ts';
 import { JsonApi } from '../../protocols/prometheus/api.ts';
 import { readText } from '../../protocols/text-file.ts';
 import { sources } from '../../sources/index.ts';

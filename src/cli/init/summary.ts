@@ -2,7 +2,7 @@ import { dirname } from 'node:path';
 import { enumerate, plural } from '../../checks/finding.ts';
 import type { AccessConfig } from '../../config/http-access.ts';
 import type { Config } from '../../config/schema.ts';
-import { type Layer, listLayersOf } from '../../model/layers.ts';
+import { type Layer, listLayersOf } from '../../model/watching/layers.ts';
 import { pinnedAcmeAdvice } from '../../protocols/lxd/acme.ts';
 import { serverTitles } from '../../protocols/lxd/api.ts';
 import { INSTALL_SMART_COLLECTORS, INSTALL_WITH_SMART } from '../../sources/node/facts.ts';

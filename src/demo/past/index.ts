@@ -6,7 +6,7 @@ import { UPTIME_DAYS } from '../../archive/uptime-recorder.ts';
 import { ValueFiles } from '../../archive/values.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { DAY_MS, MINUTE_MS } from '../../engine/units.ts';
-import { instanceName } from '../../model/index-of-instances.ts';
+import { instanceName } from '../../model/instances/index-of-instances.ts';
 import { listProbes } from '../../model/probes/probes.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';
 import { graphedMeasures } from '../../usage/measures.ts';

@@ -1,7 +1,7 @@
 import { overlapMs, type Period } from '../../archive/calendar.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { MINUTE_MS } from '../../engine/units.ts';
-import { hostSizes } from '../../model/hosts.ts';
+import { hostSizes } from '../../model/members/hosts.ts';
 import { type Measure, WHOLE } from '../../usage/measures.ts';
 import { type DemoInstance, instances, isStandalone } from '../rack.ts';
 

@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { systemMessage } from '../../engine/plain-text.ts';
-import { instancesByName } from '../index-of-instances.ts';
-import { expectsRunning } from '../instances.ts';
+import { instancesByName } from '../instances/index-of-instances.ts';
+import { expectsRunning } from '../instances/instances.ts';
 import type { Message } from './event.ts';
 import { byInstance, type InstanceRecord, markInstances, openRecords, type Present } from './instance-records.ts';
 

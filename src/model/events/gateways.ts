@@ -2,10 +2,10 @@ import type { FactsView } from '../../engine/insight.ts';
 import type { GatewayFacts } from '../../sources/ovn/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { viewCluster } from '../cluster-view.ts';
-import { isMemberDown } from '../index-of-members.ts';
-import { networkTitle } from '../index-of-networks.ts';
 import { currentList } from '../known-list.ts';
-import { reportedPhase } from '../maintenance.ts';
+import { isMemberDown } from '../members/index-of-members.ts';
+import { reportedPhase } from '../members/maintenance.ts';
+import { networkTitle } from '../network/index-of-networks.ts';
 import { thingOf } from '../things.ts';
 import type { Message } from './event.ts';
 

@@ -2,7 +2,7 @@ import type { FactsView } from '../../engine/insight.ts';
 import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { changeInstances } from '../changed-facts.ts';
 import { isRunning } from '../cluster-view.ts';
-import { allInstances, instanceName, instancesByName, instancesByUuid } from '../index-of-instances.ts';
+import { allInstances, instanceName, instancesByName, instancesByUuid } from '../instances/index-of-instances.ts';
 
 /** An event that explains why an instance does not run. It applies until the instance has run again, or is deleted. */
 export interface InstanceRecord {

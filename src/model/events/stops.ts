@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import type { InstanceStop } from '../../sources/lxd/facts.ts';
 import { isRunning } from '../cluster-view.ts';
-import { instancesByName } from '../index-of-instances.ts';
+import { instancesByName } from '../instances/index-of-instances.ts';
 import { byInstance, type InstanceRecord, markInstances, openRecords, type Present } from './instance-records.ts';
 
 /** After a crash, an instance looks as if a user had stopped it. Only this record shows the difference. */

@@ -1,9 +1,9 @@
 import type { FactsView } from '../../engine/insight.ts';
 import type { FrrFacts } from '../../sources/frr/facts.ts';
 import { defaultRoutes } from '../../sources/frr/facts.ts';
-import type { PrefixOwner } from '../routes/owners.ts';
-import { ownerOfPrefix } from '../routes/owners.ts';
-import { familyOf } from '../routes/prefix.ts';
+import type { PrefixOwner } from '../routing/owners.ts';
+import { ownerOfPrefix } from '../routing/owners.ts';
+import { familyOf } from '../routing/prefix.ts';
 import type { Inventory, ListedThing } from './things.ts';
 /**
  * Things of this kind are named `PREFIX` or `PREFIX in VRF`. Each has a part `… to PEER` for each provider that gets it.

@@ -1,7 +1,7 @@
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { type BmcFacts, bmcFacts, isSupplyDown, namesSupply, type Part } from '../../sources/bmc/facts.ts';
 import { isDrive } from '../../sources/lxd/facts.ts';
-import { driveOfComponent } from '../drives/drives.ts';
+import { driveOfComponent } from '../hardware/drives/drives.ts';
 import { rememberDrive } from './drive-things.ts';
 import type { Inventory, ListedThing } from './things.ts';
 import { createLister } from './things.ts';

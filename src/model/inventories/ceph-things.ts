@@ -1,5 +1,5 @@
 import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
-import { monitorsOf } from '../services/ceph.ts';
+import { monitorsOf } from '../redundancy/services/ceph.ts';
 import { createLister, type Inventory, type ListedName, type ListedThing } from './things.ts';
 
 /** Monitors, managers, MDS daemons, OSDs, exporters and admin sockets. Lists nothing while Ceph's data is stale. */

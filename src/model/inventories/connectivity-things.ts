@@ -8,8 +8,8 @@ import {
   isProvider,
 } from '../../sources/frr/facts.ts';
 import { INSTANCE_ADDRESS } from '../../sources/lxd/facts.ts';
-import { families } from '../routes/announcements.ts';
-import { familyOf } from '../routes/prefix.ts';
+import { families } from '../routing/announcements.ts';
+import { familyOf } from '../routing/prefix.ts';
 import { ADVERTISED_PREFIX, listAdvertised, splitPrefixName } from './advertised-things.ts';
 import type { Inventory, KnownThing } from './things.ts';
 

@@ -1,9 +1,9 @@
 import { completeFacts, type FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
-import type { Drive, DriveLabel } from '../drives/drives.ts';
-import { drivesByMember, drivesOfDaemon } from '../drives/drives.ts';
-import { isSameDrive, normalSerial } from '../drives/join.ts';
+import type { Drive, DriveLabel } from '../hardware/drives/drives.ts';
+import { drivesByMember, drivesOfDaemon } from '../hardware/drives/drives.ts';
+import { isSameDrive, normalSerial } from '../hardware/drives/join.ts';
 import type { Thing } from '../things.ts';
 import { missingThing } from '../things-of-facts.ts';
 import type { KnownThing, ListedThing, Lister } from './things.ts';

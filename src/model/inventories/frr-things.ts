@@ -1,6 +1,6 @@
 import { type FrrBfdSession, type FrrFacts, frrFacts } from '../../sources/frr/facts.ts';
-import { listForwarded } from '../routes/forwarding.ts';
-import { isLinkLocal } from '../vrrp.ts';
+import { listForwarded } from '../routing/forwarding.ts';
+import { isLinkLocal } from '../routing/vrrp.ts';
 import { listRoutes } from './connectivity-things.ts';
 import { createLister, type Inventory, type ListedName, type ListedThing } from './things.ts';
 

@@ -1,5 +1,5 @@
 import { type NodeFacts, nodeFacts, WRITABLE_DISK } from '../../sources/node/facts.ts';
-import { isSystemDisk } from '../hosts.ts';
+import { isSystemDisk } from '../members/hosts.ts';
 import { createLister, type Inventory } from './things.ts';
 
 /** Some operating systems always have a read-only root, so only a disk that was writable can have that fault. */

@@ -2,12 +2,12 @@ import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { ANSWERED_PORT, answeredPortName, type ProbeResult, probesFacts } from '../../sources/probes/facts.ts';
 import { isRunning } from '../cluster-view.ts';
-import { isUnproven, portKey } from '../established/established.ts';
-import { instancesByAddress, knownInstances } from '../index-of-instances.ts';
-import { holderName } from '../listeners.ts';
+import { isUnproven, portKey } from '../instances/established/established.ts';
+import { instancesByAddress, knownInstances } from '../instances/index-of-instances.ts';
+import { holderName } from '../network/listeners.ts';
 import { knowsPublications } from '../probes/published.ts';
 import { listCandidates } from '../probes/targets.ts';
-import { familyOf } from '../routes/prefix.ts';
+import { familyOf } from '../routing/prefix.ts';
 import { hasFamily } from './address-things.ts';
 import { createLister } from './things.ts';
 

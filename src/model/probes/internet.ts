@@ -2,10 +2,10 @@ import type { FactsView } from '../../engine/insight.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { type InternetResult, type Obstacle, probesFacts, type UrlResult } from '../../sources/probes/facts.ts';
 import { isRunning } from '../cluster-view.ts';
-import { hasOnlyDefaultProject } from '../extent.ts';
-import { knownInstances } from '../index-of-instances.ts';
+import { knownInstances } from '../instances/index-of-instances.ts';
 import { currentList } from '../known-list.ts';
-import type { NotVerified } from '../not-verified/item.ts';
+import { hasOnlyDefaultProject } from '../members/cluster-size.ts';
+import type { NotVerified } from '../watching/not-verified/item.ts';
 
 /* The probes that run inside instances, and test their way to the internet. */
 

@@ -3,13 +3,13 @@ import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { type InstanceFacts, lxdFacts, type PortRange } from '../../sources/lxd/facts.ts';
 import { isRunning } from '../cluster-view.ts';
-import { knownInstances, lacksDevices } from '../index-of-instances.ts';
-import { apiHostOf, membersByName } from '../index-of-members.ts';
-import { knowsNetworks } from '../index-of-networks.ts';
+import { knownInstances, lacksDevices } from '../instances/index-of-instances.ts';
 import { knownList } from '../known-list.ts';
-import { knownListeners, type Listener } from '../listeners.ts';
+import { apiHostOf, membersByName } from '../members/index-of-members.ts';
+import { knowsNetworks } from '../network/index-of-networks.ts';
+import { knownListeners, type Listener } from '../network/listeners.ts';
 import { oncePerView } from '../once-per-view.ts';
-import { canonicalAddress, familyOf, parsePrefix } from '../routes/prefix.ts';
+import { canonicalAddress, familyOf, parsePrefix } from '../routing/prefix.ts';
 import { partOf, thingId } from '../things.ts';
 import { instanceThing } from '../things-of-facts.ts';
 

@@ -10,14 +10,14 @@ import {
   type Protocol,
   probesFacts,
 } from '../../sources/probes/facts.ts';
-import { knownInstances, lacksDevices } from '../index-of-instances.ts';
-import { areListenersKnown } from '../index-of-networks.ts';
-import { isIdle } from '../instances.ts';
+import { knownInstances, lacksDevices } from '../instances/index-of-instances.ts';
+import { isIdle } from '../instances/instances.ts';
 import { completeList, knownList } from '../known-list.ts';
-import { projectsWithoutAddress } from '../listeners.ts';
+import { areListenersKnown } from '../network/index-of-networks.ts';
+import { projectsWithoutAddress } from '../network/listeners.ts';
+import { isGatewayOf } from '../network/segments.ts';
 import { oncePerView } from '../once-per-view.ts';
-import { canonicalAddress, contains, parsePrefix } from '../routes/prefix.ts';
-import { isGatewayOf } from '../segments.ts';
+import { canonicalAddress, contains, parsePrefix } from '../routing/prefix.ts';
 import { partOf, thingId } from '../things.ts';
 import { instanceThing } from '../things-of-facts.ts';
 import type { PortMapping, Publication } from './published.ts';

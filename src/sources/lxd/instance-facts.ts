@@ -27,18 +27,18 @@ export interface InstanceFacts {
   readonly isEphemeral?: true;
   /** The error of its last start, while it stays down. model/events/failed-starts.ts adds it. */
   readonly startError?: string;
-  /** Absent for a requested stop. model/events/stops.ts adds it from the events, and model/established/ adds `unknown`. */
+  /** Absent for a requested stop. model/events/stops.ts adds it from the events, and model/instances/established/ adds `unknown`. */
   readonly stopReason?: InstanceStop['reason'] | 'unknown';
   readonly stoppedAtMs?: number;
   /** When this process has last seen a user stop it. */
   readonly requestedStopAtMs?: number;
   /** This process saw the request for the current stop, which may be part of a restart or a move. */
   readonly isStopRequested?: true;
-  /** The start or restart that has run for too long. model/hanging-starts.ts adds it. */
+  /** The start or restart that has run for too long. model/instances/hanging-starts.ts adds it. */
   readonly hangingStart?: StartFacts;
-  /** For one that no user has stopped: whether it has lasted, or has served a port. model/established/ adds it. */
+  /** For one that no user has stopped: whether it has lasted, or has served a port. model/instances/established/ adds it. */
   readonly isExpected?: boolean;
-  /** Set if it only has the power state of an imported backup or a restored snapshot. model/established/ adds it. */
+  /** Set if it only has the power state of an imported backup or a restored snapshot. model/instances/established/ adds it. */
   readonly isDormant?: true;
   /** It was expected to run before planned work, and is still stopped after it. verdict/silences/planned-work/ adds it. */
   readonly isLeftStopped?: true;

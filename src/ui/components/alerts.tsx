@@ -1,5 +1,5 @@
 import { faultsByName } from '../../checks/index.ts';
-import type { ActiveAlert } from '../../model/delivery.ts';
+import type { ActiveAlert } from '../../model/watching/delivery.ts';
 import type { Look } from '../../verdict/incidents/states/looks.ts';
 import { repeatsFinding } from '../../verdict/text/caveats.ts';
 import { usePage } from '../context.ts';

@@ -1,7 +1,7 @@
 import { plural } from '../../checks/finding.ts';
 import type { SystemEvent } from '../../model/events/event.ts';
 import { eventLevels } from '../../model/events/event.ts';
-import { instancesByName } from '../../model/index-of-instances.ts';
+import { instancesByName } from '../../model/instances/index-of-instances.ts';
 import type { Thing } from '../../model/things.ts';
 import { inWordsOf } from '../../report/words.ts';
 import { formatCount } from '../../usage/format.ts';

@@ -1,4 +1,4 @@
-import { cutOf, type Path, type Step, type StepKind, type StepState } from '../../model/paths/path.ts';
+import { cutOf, type Path, type Step, type StepKind, type StepState } from '../../model/network/paths/path.ts';
 import { thingOf } from '../../model/things.ts';
 import { inWordsOf } from '../../report/words.ts';
 import type { Look } from '../../verdict/incidents/states/looks.ts';

@@ -1,9 +1,9 @@
 import type { DatedFinding } from '../../checks/finding.ts';
 import { findingKey } from '../../checks/finding.ts';
 import { probeTitle } from '../../checks/probes/titles.ts';
-import { stepsToAddress, stepsToInstance } from '../../model/paths/from-client.ts';
-import type { Step, StepState } from '../../model/paths/path.ts';
-import { withFaults } from '../../model/paths/path.ts';
+import { stepsToAddress, stepsToInstance } from '../../model/network/paths/from-client.ts';
+import type { Step, StepState } from '../../model/network/paths/path.ts';
+import { withFaults } from '../../model/network/paths/path.ts';
 import type { PlacedProbe } from '../../model/probes/probes.ts';
 import { reasonOf } from '../../model/probes/probes.ts';
 import { thingOf } from '../../model/things.ts';

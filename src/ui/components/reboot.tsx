@@ -1,5 +1,5 @@
 import { capitalized, enumerate, plural } from '../../checks/finding.ts';
-import { membersByName } from '../../model/index-of-members.ts';
+import { membersByName } from '../../model/members/index-of-members.ts';
 import type { Preflight } from '../../preflight/preflight.ts';
 import { inWordsOf } from '../../report/words.ts';
 import { type Page, usePage } from '../context.ts';

@@ -1,7 +1,7 @@
 import { plural } from '../../checks/finding.ts';
-import { hostMemories } from '../../model/host-memory.ts';
-import { hostSizes, systemDisksOf } from '../../model/hosts.ts';
-import { devicesOf, fastestFan, hottestCelsius } from '../../model/sensors/sensors.ts';
+import { devicesOf, fastestFan, hottestCelsius } from '../../model/hardware/sensors/sensors.ts';
+import { hostMemories } from '../../model/members/host-memory.ts';
+import { hostSizes, systemDisksOf } from '../../model/members/hosts.ts';
 import { formatCount, formatValue, splitValue } from '../../usage/format.ts';
 import { type Measure, units, WHOLE } from '../../usage/measures.ts';
 import { type Page, usePage } from '../context.ts';

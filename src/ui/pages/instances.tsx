@@ -1,11 +1,11 @@
 import { type Finding, plural } from '../../checks/finding.ts';
-import { instanceName, knownInstances } from '../../model/index-of-instances.ts';
-import { lacksAgent, usableMemory } from '../../model/machines.ts';
-import { pathsToDisks } from '../../model/paths/to-disks.ts';
-import { pathsToInternet } from '../../model/paths/to-internet.ts';
+import { instanceName, knownInstances } from '../../model/instances/index-of-instances.ts';
+import { lacksAgent, usableMemory } from '../../model/instances/machines.ts';
+import { listCopies } from '../../model/instances/upkeep.ts';
+import { pathsToDisks } from '../../model/network/paths/to-disks.ts';
+import { pathsToInternet } from '../../model/network/paths/to-internet.ts';
+import { listVolumes } from '../../model/storage/volumes.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
-import { listCopies } from '../../model/upkeep.ts';
-import { listVolumes } from '../../model/volumes.ts';
 import { listOutlooks } from '../../report/spaces.ts';
 import { describeOutlook } from '../../report/words.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';

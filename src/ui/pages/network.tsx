@@ -1,6 +1,6 @@
 import { plural } from '../../checks/finding.ts';
-import { areListenersKnown } from '../../model/index-of-networks.ts';
 import { isUnknownList } from '../../model/known-list.ts';
+import { areListenersKnown } from '../../model/network/index-of-networks.ts';
 import { thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { WHOLE } from '../../usage/measures.ts';

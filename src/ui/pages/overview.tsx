@@ -1,6 +1,6 @@
 import { plural } from '../../checks/finding.ts';
 import { isRunning } from '../../model/cluster-view.ts';
-import { toleratedFailures } from '../../model/services/rows.ts';
+import { toleratedFailures } from '../../model/redundancy/services/rows.ts';
 import { formatCount, formatDuration, isShownAsZero } from '../../usage/format.ts';
 import { units } from '../../usage/measures.ts';
 import { lookOf, rankOfLook } from '../../verdict/incidents/states/looks.ts';

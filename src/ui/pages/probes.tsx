@@ -5,7 +5,7 @@ import { probeTitle } from '../../checks/probes/titles.ts';
 import type { SourceSettings } from '../../engine/source.ts';
 import { listInternetResults } from '../../model/probes/internet.ts';
 import { listUnprobed, type ProbeCondition } from '../../model/probes/probes.ts';
-import { servedCertificateThing } from '../../model/served-certificates.ts';
+import { servedCertificateThing } from '../../model/services/served-certificates.ts';
 import { inWordsOf } from '../../report/words.ts';
 import { formatDuration } from '../../usage/format.ts';
 import type { LogEntry } from '../../verdict/history/log-entry.ts';

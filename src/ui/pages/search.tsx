@@ -1,6 +1,6 @@
 import { plural } from '../../checks/finding.ts';
 import { faults } from '../../checks/index.ts';
-import { instanceName } from '../../model/index-of-instances.ts';
+import { instanceName } from '../../model/instances/index-of-instances.ts';
 import { thingOf } from '../../model/things.ts';
 import { sessionThing } from '../../model/things-of-facts.ts';
 import { inWordsOf } from '../../report/words.ts';

@@ -1,9 +1,9 @@
 import { type DatedFinding, plural } from '../../checks/finding.ts';
 import { viewCluster } from '../../model/cluster-view.ts';
-import { hostMemories } from '../../model/host-memory.ts';
-import { currentNodeFacts, type HostSize, systemDisksOf } from '../../model/hosts.ts';
-import { membersByName } from '../../model/index-of-members.ts';
-import { listRebootNeeds } from '../../model/upkeep.ts';
+import { listRebootNeeds } from '../../model/instances/upkeep.ts';
+import { hostMemories } from '../../model/members/host-memory.ts';
+import { currentNodeFacts, type HostSize, systemDisksOf } from '../../model/members/hosts.ts';
+import { membersByName } from '../../model/members/index-of-members.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { formatDuration, formatValue } from '../../usage/format.ts';
 import { WHOLE } from '../../usage/measures.ts';

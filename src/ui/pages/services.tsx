@@ -1,4 +1,4 @@
-import { listServedCertificates } from '../../model/served-certificates.ts';
+import { listServedCertificates } from '../../model/services/served-certificates.ts';
 import { Empty, Link } from '../components/basics.tsx';
 import { Chart, Charts } from '../components/chart.tsx';
 import { Faults } from '../components/findings.tsx';

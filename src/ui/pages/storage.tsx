@@ -1,6 +1,6 @@
 import { plural } from '../../checks/finding.ts';
-import { mayHoldData } from '../../model/ceph-layout.ts';
 import { isUnknownList } from '../../model/known-list.ts';
+import { mayHoldData } from '../../model/storage/ceph-layout.ts';
 import { thingOf } from '../../model/things.ts';
 import { listOutlooks, listPoolSpaces } from '../../report/spaces.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';

@@ -1,6 +1,6 @@
 import { daysOf, localOffset } from '../../archive/calendar.ts';
 import { uptimePercent } from '../../archive/uptime.ts';
-import type { InstanceCopies } from '../../model/upkeep.ts';
+import type { InstanceCopies } from '../../model/instances/upkeep.ts';
 import { digestOf, type Line } from '../../report/digest.ts';
 import type { Expiry } from '../../report/expiries.ts';
 import { describeTotal, type IncidentRow } from '../../report/incident-rows.ts';

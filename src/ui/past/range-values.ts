@@ -2,7 +2,7 @@ import { meanOf } from '../../archive/means.ts';
 import { NO_SERVER } from '../../archive/server-sums.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { isRunning } from '../../model/cluster-view.ts';
-import { instanceName, instancesByName } from '../../model/index-of-instances.ts';
+import { instanceName, instancesByName } from '../../model/instances/index-of-instances.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { hasGraph, type Measure } from '../../usage/measures.ts';
 import { ranges, sumTraces, type Trace } from '../../usage/ring.ts';

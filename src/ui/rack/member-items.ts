@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { instanceName } from '../../model/index-of-instances.ts';
-import { membersByName } from '../../model/index-of-members.ts';
-import { linksAndBonds } from '../../model/links.ts';
+import { instanceName } from '../../model/instances/index-of-instances.ts';
+import { membersByName } from '../../model/members/index-of-members.ts';
+import { linksAndBonds } from '../../model/network/links.ts';
 import { thingOf } from '../../model/things.ts';
 import { instanceThing, linkThing } from '../../model/things-of-facts.ts';
 import { type InstanceFacts, type LinkFacts, lxdFacts } from '../../sources/lxd/facts.ts';

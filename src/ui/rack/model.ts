@@ -1,9 +1,9 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { viewCluster } from '../../model/cluster-view.ts';
-import { type HostMemory, hostMemories } from '../../model/host-memory.ts';
-import { hostsByMember, powerByMember } from '../../model/index-of-members.ts';
-import type { ServerMembers } from '../../model/survival/server-members.ts';
+import { type HostMemory, hostMemories } from '../../model/members/host-memory.ts';
+import { hostsByMember, powerByMember } from '../../model/members/index-of-members.ts';
+import type { ServerMembers } from '../../model/redundancy/survival/server-members.ts';
 import { thingOf } from '../../model/things.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';

@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
-import { networkTitle } from '../../model/index-of-networks.ts';
-import { createMemberLookup, type ServerMembers } from '../../model/survival/server-members.ts';
+import { networkTitle } from '../../model/network/index-of-networks.ts';
+import { createMemberLookup, type ServerMembers } from '../../model/redundancy/survival/server-members.ts';
 import { thingOf } from '../../model/things.ts';
 import {
   type DatabaseFacts,

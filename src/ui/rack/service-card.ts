@@ -1,8 +1,8 @@
 import type { FactsView, TargetFacts } from '../../engine/insight.ts';
-import { type Backend, backendsOf } from '../../model/backends.ts';
 import { currentList } from '../../model/known-list.ts';
 import { probeThing, reasonOf } from '../../model/probes/probes.ts';
-import { listPrograms, programNames } from '../../model/programs.ts';
+import { type Backend, backendsOf } from '../../model/services/backends.ts';
+import { listPrograms, programNames } from '../../model/services/programs.ts';
 import { thingOf } from '../../model/things.ts';
 import { dnsThing } from '../../model/things-of-facts.ts';
 import { type DnsFacts, dnsFacts } from '../../sources/dns/facts.ts';

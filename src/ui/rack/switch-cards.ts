@@ -1,6 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { listAt } from '../../engine/list-at.ts';
-import { type Cable, findCables } from '../../model/cables.ts';
+import { type Cable, findCables } from '../../model/network/cables.ts';
 import { thingOf } from '../../model/things.ts';
 import { portThing, switchComponentThing } from '../../model/things-of-facts.ts';
 import { type SwitchFacts, type SwitchPortFacts, switchFacts } from '../../sources/switch/facts.ts';

@@ -1,5 +1,5 @@
+import type { InstanceCopies } from '../../model/instances/upkeep.ts';
 import { thingOf } from '../../model/things.ts';
-import type { InstanceCopies } from '../../model/upkeep.ts';
 import { formatAgo } from '../../report/words.ts';
 import { lookOf } from '../../verdict/incidents/states/looks.ts';
 import { State } from '../components/basics.tsx';

@@ -1,5 +1,5 @@
 import type { FactsOf } from '../../engine/insight.ts';
-import { type Cable, findCables } from '../../model/cables.ts';
+import { type Cable, findCables } from '../../model/network/cables.ts';
 import type { Thing, ThingKind } from '../../model/things.ts';
 import { thingOf } from '../../model/things.ts';
 import { portThing, sessionThing } from '../../model/things-of-facts.ts';

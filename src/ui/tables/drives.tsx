@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import type { DatedFinding } from '../../checks/finding.ts';
-import type { Drive } from '../../model/drives/drives.ts';
-import { lacksWear, listDrives, wearOf } from '../../model/drives/drives.ts';
-import { whyUnverified } from '../../model/drives/health.ts';
+import type { Drive } from '../../model/hardware/drives/drives.ts';
+import { lacksWear, listDrives, wearOf } from '../../model/hardware/drives/drives.ts';
+import { whyUnverified } from '../../model/hardware/drives/health.ts';
 import { listMissingDrives } from '../../model/inventories/drive-things.ts';
 import { sumErrors } from '../../sources/lxd/facts.ts';
 import { formatCount, formatDuration } from '../../usage/format.ts';

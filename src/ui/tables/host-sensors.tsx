@@ -1,5 +1,5 @@
-import type { Device, Reading } from '../../model/sensors/chips.ts';
-import { deviceThing, isAtLimit, sensorsByMember } from '../../model/sensors/sensors.ts';
+import type { Device, Reading } from '../../model/hardware/sensors/chips.ts';
+import { deviceThing, isAtLimit, sensorsByMember } from '../../model/hardware/sensors/sensors.ts';
 import { formatValue } from '../../usage/format.ts';
 import { isFine } from '../../verdict/incidents/states/looks.ts';
 import type { Status } from '../components/columns.tsx';

@@ -1,4 +1,4 @@
-import { answeringNodes, arrayThing, zpoolThing } from '../../model/hosts.ts';
+import { answeringNodes, arrayThing, zpoolThing } from '../../model/members/hosts.ts';
 import {
   addGrowth,
   listFilesystemSpaces,

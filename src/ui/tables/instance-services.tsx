@@ -1,5 +1,5 @@
 import { groupBy, listAt } from '../../engine/list-at.ts';
-import { instanceName } from '../../model/index-of-instances.ts';
+import { instanceName } from '../../model/instances/index-of-instances.ts';
 import { listUnprobed } from '../../model/probes/probes.ts';
 import { mappingsOf } from '../../model/probes/published.ts';
 import { rankOfLook } from '../../verdict/incidents/states/looks.ts';

@@ -1,8 +1,8 @@
 import { groupBy } from '../../engine/list-at.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
-import { instanceName } from '../../model/index-of-instances.ts';
-import { usableMemory } from '../../model/machines.ts';
-import { contains, parsePrefix } from '../../model/routes/prefix.ts';
+import { instanceName } from '../../model/instances/index-of-instances.ts';
+import { usableMemory } from '../../model/instances/machines.ts';
+import { contains, parsePrefix } from '../../model/routing/prefix.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { isFine } from '../../verdict/incidents/states/looks.ts';

@@ -1,6 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { viewCluster } from '../../model/cluster-view.ts';
-import { gatewaysByNetwork, networkProjectLookup, networksByName } from '../../model/index-of-networks.ts';
+import { gatewaysByNetwork, networkProjectLookup, networksByName } from '../../model/network/index-of-networks.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
 import { thingOf } from '../../model/things.ts';
 import { linkThing } from '../../model/things-of-facts.ts';

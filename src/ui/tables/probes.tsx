@@ -1,6 +1,6 @@
 import type { Subject } from '../../archive/uptime.ts';
 import { enumerate } from '../../checks/finding.ts';
-import { instanceName } from '../../model/index-of-instances.ts';
+import { instanceName } from '../../model/instances/index-of-instances.ts';
 import {
   excuseOf,
   listProbes,
@@ -10,7 +10,7 @@ import {
   type Unprobed,
 } from '../../model/probes/probes.ts';
 import { mappingsOf } from '../../model/probes/published.ts';
-import { servedCertificateThing } from '../../model/served-certificates.ts';
+import { servedCertificateThing } from '../../model/services/served-certificates.ts';
 import { inWordsOf } from '../../report/words.ts';
 import { caveatOf } from '../../sources/probes/facts.ts';
 import { formatDuration } from '../../usage/format.ts';

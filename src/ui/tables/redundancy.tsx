@@ -4,9 +4,9 @@ import {
   listRedundancy,
   predictNextFailure,
   type Redundancy,
-} from '../../model/next-failure/next-failure.ts';
-import { describeMemberLoss, describeOsdLoss } from '../../model/next-failure/next-failure-text.ts';
-import type { Component } from '../../model/services/service.ts';
+} from '../../model/redundancy/next-failure/next-failure.ts';
+import { describeMemberLoss, describeOsdLoss } from '../../model/redundancy/next-failure/next-failure-text.ts';
+import type { Component } from '../../model/redundancy/services/service.ts';
 import type { States } from '../../verdict/incidents/states/states.ts';
 import { Card, Mark, State } from '../components/basics.tsx';
 import { countColumn } from '../components/columns.tsx';

@@ -1,7 +1,7 @@
 import type { Service } from '../../config/services.ts';
-import { type Backend, backendsOf } from '../../model/backends.ts';
-import { listPrograms, programNames } from '../../model/programs.ts';
-import { type CertificateInUse, validityOf } from '../../model/served-certificates.ts';
+import { type Backend, backendsOf } from '../../model/services/backends.ts';
+import { listPrograms, programNames } from '../../model/services/programs.ts';
+import { type CertificateInUse, validityOf } from '../../model/services/served-certificates.ts';
 import { thingOf } from '../../model/things.ts';
 import { dnsThing } from '../../model/things-of-facts.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';

@@ -1,4 +1,4 @@
-import { listVolumes } from '../../model/volumes.ts';
+import { listVolumes } from '../../model/storage/volumes.ts';
 import {
   addGrowth,
   listOutlooks,

@@ -1,8 +1,8 @@
 import { groupBy } from '../../engine/list-at.ts';
-import { isOsdUp } from '../../model/ceph-layout.ts';
 import { knownList } from '../../model/known-list.ts';
-import { toleratedFailures } from '../../model/services/rows.ts';
-import { cephPoolsOf } from '../../model/storage-pools.ts';
+import { toleratedFailures } from '../../model/redundancy/services/rows.ts';
+import { isOsdUp } from '../../model/storage/ceph-layout.ts';
+import { cephPoolsOf } from '../../model/storage/storage-pools.ts';
 import { thingOf } from '../../model/things.ts';
 import { type CephOsdFacts, type CephPoolFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import { lxdFacts, type StoragePoolFacts } from '../../sources/lxd/facts.ts';

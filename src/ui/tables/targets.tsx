@@ -2,7 +2,7 @@ import { plural } from '../../checks/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { countSeries, isUnexpected } from '../../engine/snapshot.ts';
 import type { TargetView } from '../../engine/target.ts';
-import { titleOnSingleServer } from '../../model/extent.ts';
+import { titleOnSingleServer } from '../../model/members/cluster-size.ts';
 import { formatCount, formatDuration } from '../../usage/format.ts';
 import { rankOfLook } from '../../verdict/incidents/states/looks.ts';
 import { showValue } from '../components/basics.tsx';

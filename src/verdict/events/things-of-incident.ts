@@ -1,6 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { instancesByName } from '../../model/index-of-instances.ts';
-import { networkOfNic, networksByName, networkTitle } from '../../model/index-of-networks.ts';
+import { instancesByName } from '../../model/instances/index-of-instances.ts';
+import { networkOfNic, networksByName, networkTitle } from '../../model/network/index-of-networks.ts';
 import { type Thing, thingId } from '../../model/things.ts';
 import type { InstanceFacts, NetworkFacts } from '../../sources/lxd/facts.ts';
 import type { Incident } from '../incidents/incidents.ts';

@@ -8,10 +8,10 @@ import {
   type Entry,
   establishedStore,
   instanceKey,
-} from '../../model/established/established.ts';
-import { type Past, wasExpectedToRun, withExpectations } from '../../model/established/stopped-instances.ts';
-import { listServing, listSubjects, mayExist } from '../../model/established/subjects.ts';
-import { instanceName, instancesByName, knownInstances } from '../../model/index-of-instances.ts';
+} from '../../model/instances/established/established.ts';
+import { type Past, wasExpectedToRun, withExpectations } from '../../model/instances/established/stopped-instances.ts';
+import { listServing, listSubjects, mayExist } from '../../model/instances/established/subjects.ts';
+import { instanceName, instancesByName, knownInstances } from '../../model/instances/index-of-instances.ts';
 import { hasHadAnyAddress } from '../../model/inventories/address-things.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { learnReminders, withReminders } from '../silences/planned-work/reminders.ts';

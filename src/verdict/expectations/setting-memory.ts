@@ -3,10 +3,10 @@ import type { ClusterValues } from '../../config/cluster-values.ts';
 import { completeFacts, type FactsView } from '../../engine/insight.ts';
 import type { Memory } from '../../engine/memory.ts';
 import type { TargetView } from '../../engine/target.ts';
-import { learnOwners } from '../../model/outdated/addresses.ts';
-import { withActualRoles } from '../../model/outdated/roles.ts';
-import type { OutdatedSetting } from '../../model/outdated/setting.ts';
-import { findOutdatedSettings } from '../../model/outdated.ts';
+import { learnOwners } from '../../model/watching/outdated/addresses.ts';
+import { withActualRoles } from '../../model/watching/outdated/roles.ts';
+import type { OutdatedSetting } from '../../model/watching/outdated/setting.ts';
+import { findOutdatedSettings } from '../../model/watching/outdated.ts';
 import { type ConfigurableRole, configurableRoles, type FrrPeer, frrFacts } from '../../sources/frr/facts.ts';
 
 const PEER_ROLE = 'peer_role';

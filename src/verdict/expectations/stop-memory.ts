@@ -1,7 +1,12 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { type Memory, rememberNames } from '../../engine/memory.ts';
-import { allInstances, instanceName, instancesByName, knownInstances } from '../../model/index-of-instances.ts';
-import { hasFailed, isIdle } from '../../model/instances.ts';
+import {
+  allInstances,
+  instanceName,
+  instancesByName,
+  knownInstances,
+} from '../../model/instances/index-of-instances.ts';
+import { hasFailed, isIdle } from '../../model/instances/instances.ts';
 import { timing } from '../../model/timing.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 

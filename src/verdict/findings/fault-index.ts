@@ -2,8 +2,8 @@ import { expressionsOf, sourcesOf, sourcesOfAlert } from '../../checks/alert-inp
 import type { FaultDefinition } from '../../checks/definition.ts';
 import { faults as allFaults } from '../../checks/index.ts';
 import { type MetricNames, metricNamesIn } from '../../checks/metric-names.ts';
-import type { InputName } from '../../model/not-verified/item.ts';
-import type { Feature } from '../../model/not-verified/setup.ts';
+import type { InputName } from '../../model/watching/not-verified/item.ts';
+import type { Feature } from '../../model/watching/not-verified/setup.ts';
 
 export type Faults = readonly FaultDefinition[];
 

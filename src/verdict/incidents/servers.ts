@@ -1,7 +1,7 @@
 import { type VerdictState, verdictStates } from '../../checks/finding.ts';
 import type { FactsView } from '../../engine/insight.ts';
-import { knownInstances } from '../../model/index-of-instances.ts';
-import { membersByName } from '../../model/index-of-members.ts';
+import { knownInstances } from '../../model/instances/index-of-instances.ts';
+import { membersByName } from '../../model/members/index-of-members.ts';
 import { thingOf } from '../../model/things.ts';
 import { countInstances, type InstanceCounts } from './states/counts.ts';
 import type { Verdict } from './verdict.ts';

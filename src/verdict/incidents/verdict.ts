@@ -13,9 +13,9 @@ import {
 import { findFaults } from '../../checks/index.ts';
 import { partsOfSource } from '../../checks/watching/targets.ts';
 import { type ClusterPart, clusterParts } from '../../engine/cluster-part.ts';
-import type { Layer } from '../../model/layers.ts';
-import { describeMissingBmcs } from '../../model/not-verified/servers.ts';
-import { listVerified } from '../../model/verified.ts';
+import type { Layer } from '../../model/watching/layers.ts';
+import { describeMissingBmcs } from '../../model/watching/not-verified/servers.ts';
+import { listVerified } from '../../model/watching/verified.ts';
 import { relateFindings } from '../findings/relate-findings.ts';
 import { addStartTimes, withEarliestStarts } from '../findings/start-times.ts';
 import { type Acceptance, type AcceptanceList, isInForce } from '../silences/acceptances/acceptance.ts';

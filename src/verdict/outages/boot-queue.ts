@@ -2,7 +2,7 @@ import type { CheckInput } from '../../checks/check.ts';
 import type { DatedFinding } from '../../checks/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { isRunning } from '../../model/cluster-view.ts';
-import { knownInstances } from '../../model/index-of-instances.ts';
+import { knownInstances } from '../../model/instances/index-of-instances.ts';
 import { timing } from '../../model/timing.ts';
 import { awaitsAutostart } from '../reboots.ts';
 import type { Timers } from './outage.ts';

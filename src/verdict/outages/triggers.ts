@@ -5,7 +5,7 @@ import { faultsByName } from '../../checks/index.ts';
 import type { Limits } from '../../checks/template.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { durationMsOf } from '../../engine/units.ts';
-import { instanceName } from '../../model/index-of-instances.ts';
+import { instanceName } from '../../model/instances/index-of-instances.ts';
 import { listProbes } from '../../model/probes/probes.ts';
 import type { Incident } from '../incidents/incidents.ts';
 import { isLostInstance } from '../incidents/states/availability.ts';

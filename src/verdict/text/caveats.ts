@@ -4,7 +4,7 @@ import type { CheckInput } from '../../checks/check.ts';
 import { capitalized } from '../../checks/finding.ts';
 import { faultsByName } from '../../checks/index.ts';
 import { plainText } from '../../engine/plain-text.ts';
-import type { ActiveAlert } from '../../model/delivery.ts';
+import type { ActiveAlert } from '../../model/watching/delivery.ts';
 import { describeUnreadLayers } from './headline.ts';
 import type { NotVerifiedItem } from './not-verified.ts';
 

@@ -2,7 +2,7 @@ import { type DatedFinding, enumerate, type Finding, lacksCollector, plural, tit
 import { faultsByName, fillIn } from '../../checks/index.ts';
 import { withoutDefaultProject } from '../../checks/lone-project.ts';
 import { groupBy } from '../../engine/list-at.ts';
-import type { StepKind } from '../../model/paths/path.ts';
+import type { StepKind } from '../../model/network/paths/path.ts';
 import { timing } from '../../model/timing.ts';
 import { type Availability, isLostInstance } from '../incidents/states/availability.ts';
 import { describeGroup, groupEffects, isOutage } from './clauses.ts';

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import type { FaultName } from '../../../src/engine/fault-names.ts';
-import { instancesByName } from '../../../src/model/index-of-instances.ts';
+import { instancesByName } from '../../../src/model/instances/index-of-instances.ts';
 import { thingOf } from '../../../src/model/things.ts';
 import { until } from '../../support/labs/lab.ts';
 import type { Cards, CommandCase } from './case.ts';

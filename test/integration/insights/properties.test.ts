@@ -4,8 +4,8 @@ import { redundancy } from '../../../src/insights/redundancy.ts';
 import { survival } from '../../../src/insights/survival.ts';
 import { rackFacts, withoutMember } from '../../insights/rack-facts.ts';
 import { type ObservedCluster, valuesOf } from '../../insights/targets.ts';
-import { ledgerOf } from '../../model/services/ledger.ts';
-import { memberLosses, osdLosses } from '../../model/survival/losses.ts';
+import { ledgerOf } from '../../model/redundancy/services/ledger.ts';
+import { memberLosses, osdLosses } from '../../model/redundancy/survival/losses.ts';
 
 const options = { nowMs: 100_000 };
 const runs = { numRuns: 300 };

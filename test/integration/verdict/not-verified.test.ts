@@ -5,7 +5,7 @@ import { examine } from '../../../src/cli/doctor/examination.ts';
 import { askService } from '../../../src/cli/doctor/service.ts';
 import { systemClock } from '../../../src/engine/clock.ts';
 import { insights } from '../../../src/insights/index.ts';
-import { describeSetup } from '../../../src/model/not-verified/setup.ts';
+import { describeSetup } from '../../../src/model/watching/not-verified/setup.ts';
 import { renderRules } from '../../../src/rules/render.ts';
 import { sources } from '../../../src/sources/index.ts';
 import type { LxdFacts } from '../../../src/sources/lxd/facts.ts';

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { findScenario } from '../../../src/demo/scenarios/index.ts';
 import { viewCluster } from '../../../src/model/cluster-view.ts';
-import { cutOf } from '../../../src/model/paths/path.ts';
-import { pathsToDisks } from '../../../src/model/paths/to-disks.ts';
-import { pathsToInternet } from '../../../src/model/paths/to-internet.ts';
+import { cutOf } from '../../../src/model/network/paths/path.ts';
+import { pathsToDisks } from '../../../src/model/network/paths/to-disks.ts';
+import { pathsToInternet } from '../../../src/model/network/paths/to-internet.ts';
 import { renderLive } from '../../../src/ui/render.tsx';
 import { views } from '../../../src/ui/routes.ts';
 import { passTimeTo } from '../../support/scenarios/simulated-time.ts';

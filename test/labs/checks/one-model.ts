@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import type { App } from '../../../src/app.ts';
 import { instances } from '../../../src/demo/rack.ts';
-import { serviceLosses } from '../../../src/model/services/losses.ts';
-import { toleratedFailures } from '../../../src/model/services/rows.ts';
+import { serviceLosses } from '../../../src/model/redundancy/services/losses.ts';
+import { toleratedFailures } from '../../../src/model/redundancy/services/rows.ts';
 import { preparePreflight } from '../../../src/preflight/preflight.ts';
 import { renderPage } from '../../../src/ui/render.tsx';
 import type { LatestResult } from '../../../src/verdict/records.ts';

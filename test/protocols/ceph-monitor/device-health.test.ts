@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listNotVerified } from '../../../src/model/not-verified.ts';
+import { listNotVerified } from '../../../src/model/watching/not-verified.ts';
 import { decodeDeviceHealth } from '../../../src/protocols/ceph-monitor/answers/device-health.ts';
 import { findingsOf } from '../../checks/judging.ts';
 import { viewOf } from '../../insights/targets.ts';

@@ -6,7 +6,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import type { CheckContext } from '../../../src/checks/check.ts';
 import { haproxyFaults } from '../../../src/checks/services/haproxy.ts';
 import { factsView } from '../../../src/engine/insight.ts';
-import { listUnreported } from '../../../src/model/unreported.ts';
+import { listUnreported } from '../../../src/model/watching/unreported.ts';
 import { haproxyFacts } from '../../../src/sources/haproxy/facts.ts';
 import { haproxy } from '../../../src/sources/haproxy/index.ts';
 import { freePort } from '../../support/free-port.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listNotVerified } from '../../../src/model/not-verified.ts';
+import { listNotVerified } from '../../../src/model/watching/not-verified.ts';
 import { lxdFacts } from '../../../src/sources/lxd/facts.ts';
 import { findingsOf } from '../../checks/judging.ts';
 import { cutsOf } from '../../insights/egress.ts';

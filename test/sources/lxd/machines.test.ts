@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { factsView } from '../../../src/engine/insight.ts';
 import type { Snapshot } from '../../../src/engine/snapshot.ts';
-import { listVolumes } from '../../../src/model/volumes.ts';
+import { listVolumes } from '../../../src/model/storage/volumes.ts';
 import { InstanceReader } from '../../../src/protocols/lxd/instance-reader.ts';
 import { listOutlooks } from '../../../src/report/spaces.ts';
 import { readLxd } from '../../../src/usage/read-lxd.ts';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { factsView } from '../../../src/engine/insight.ts';
-import { listCopies } from '../../../src/model/upkeep.ts';
-import { listVolumes } from '../../../src/model/volumes.ts';
+import { listCopies } from '../../../src/model/instances/upkeep.ts';
+import { listVolumes } from '../../../src/model/storage/volumes.ts';
 import { collectOnce } from './collect.ts';
 import type { Answers } from './fake-cluster.ts';
 

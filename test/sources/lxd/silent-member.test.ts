@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { measureJoins } from '../../../src/model/joins/misses.ts';
-import { routeFaults } from '../../../src/model/routes.ts';
+import { measureJoins } from '../../../src/model/members/joins/misses.ts';
+import { routeFaults } from '../../../src/model/routing/routes.ts';
 import { type InstanceFacts, lxdFacts, type NetworkFacts } from '../../../src/sources/lxd/facts.ts';
 import { verdictOf } from '../../checks/judging.ts';
 import { type ObservedCluster, viewOf } from '../../insights/targets.ts';
-import { family, network, uplink } from '../../model/routes/audited.ts';
+import { family, network, uplink } from '../../model/routing/audited.ts';
 import { readHost, watchHost } from './recorded-host.ts';
 
 const ANYCAST = '203.0.113.53/32';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { onTestFinished } from 'vitest';
-import { listDrives } from '../../../src/model/drives/drives.ts';
+import { listDrives } from '../../../src/model/hardware/drives/drives.ts';
 import { decodeDisks } from '../../../src/protocols/lxd/drives.ts';
 import { decodeHost } from '../../../src/protocols/node-exporter/decode.ts';
 import { readSmartDrives } from '../../../src/protocols/node-exporter/smart/host-drives.ts';

@@ -5,7 +5,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { factsView } from '../../../src/engine/insight.ts';
-import { listUnreported } from '../../../src/model/unreported.ts';
+import { listUnreported } from '../../../src/model/watching/unreported.ts';
 import { readCertificates } from '../../../src/protocols/control/haproxy-certificates.ts';
 import { haproxyProgram } from '../../../src/protocols/control/haproxy-channel.ts';
 import { ControlSocket } from '../../../src/protocols/control/socket.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { CheckInput } from '../../../src/checks/check.ts';
-import { listServices } from '../../../src/model/services.ts';
+import { listServices } from '../../../src/model/redundancy/services.ts';
 import { computeVerdict, findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import type { Acceptance } from '../../../src/verdict/silences/acceptances/acceptance.ts';
 import { appendAcceptances, readAcceptances } from '../../../src/verdict/silences/acceptances/files.ts';

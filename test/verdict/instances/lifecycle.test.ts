@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { knownInstances } from '../../../src/model/index-of-instances.ts';
-import { hasFailed, isIdle } from '../../../src/model/instances.ts';
+import { knownInstances } from '../../../src/model/instances/index-of-instances.ts';
+import { hasFailed, isIdle } from '../../../src/model/instances/instances.ts';
 import { decodeEvent } from '../../../src/protocols/lxd/events/event.ts';
 import { Journal } from '../../../src/protocols/lxd/events/journal.ts';
 import { casesOf, type RecordedCase, type RecordedEvent, type RecordedState, releases } from './recordings.ts';

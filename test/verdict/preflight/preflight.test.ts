@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { listLayers } from '../../../src/model/layers.ts';
+import { listLayers } from '../../../src/model/watching/layers.ts';
 import { targetsOf } from '../../checks/judging.ts';
 import { type ObservedCluster, viewOf } from '../../insights/targets.ts';
 import { ask, ceph, host, instance, lxd, member, monitors, names, osd, pinned, pool, texts } from './asking.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Memory } from '../../../src/engine/memory.ts';
-import { wasStopped } from '../../../src/model/instances.ts';
+import { wasStopped } from '../../../src/model/instances/instances.ts';
 import { readHost } from '../../../src/protocols/node-exporter/host-reader.ts';
 import { recallSerials, rememberSerials } from '../../../src/sources/dns/stored-serials.ts';
 import { withStored } from '../../../src/sources/lxd/collectors/stored-instances.ts';

@@ -1,8 +1,8 @@
 import { listers } from '../../../model/inventories/index.ts';
-import { planRoutes } from '../../../model/routes/plan.ts';
-import { coveredBy, parsePrefix } from '../../../model/routes/prefix.ts';
-import type { Override } from '../../../model/services.ts';
-import { listServices } from '../../../model/services.ts';
+import type { Override } from '../../../model/redundancy/services.ts';
+import { listServices } from '../../../model/redundancy/services.ts';
+import { planRoutes } from '../../../model/routing/plan.ts';
+import { coveredBy, parsePrefix } from '../../../model/routing/prefix.ts';
 import { frrFacts } from '../../../sources/frr/facts.ts';
 import { matches, type Pattern } from '../../../verdict/expectations/memory.ts';
 import { readState, stateFiles } from '../../../verdict/expectations/state-file.ts';

@@ -1,5 +1,5 @@
-import { knowsNetworks } from '../../../model/index-of-networks.ts';
 import { knownList } from '../../../model/known-list.ts';
+import { knowsNetworks } from '../../../model/network/index-of-networks.ts';
 import { listCandidates, matchesTarget, selectionOf } from '../../../model/probes/targets.ts';
 import { matchesWildcard } from '../../../protocols/wildcard.ts';
 import { lxdFacts } from '../../../sources/lxd/facts.ts';

@@ -1,5 +1,5 @@
 import { listClusterValues, listMemberReferences } from '../../../config/cluster-values.ts';
-import { findNewMemberNames } from '../../../model/outdated/member-names.ts';
+import { findNewMemberNames } from '../../../model/watching/outdated/member-names.ts';
 import { normalizeHost } from '../../../protocols/address.ts';
 import { NODE_PORT } from '../discover-nodes.ts';
 import { Progress } from '../progress.ts';

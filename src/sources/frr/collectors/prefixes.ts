@@ -34,7 +34,7 @@ export const prefixes: FrrCollector = {
     const advertisements = await readAdvertisements(client, config, routes, signal);
     for (const { afi, peer, prefixes: sent, vrf } of advertisements)
       if (!sent) reportUnread(`${afi} routes to ${peer} in ${vrf}`, []);
-    // The route audit (src/model/routes/) calls `request` to set the prefixes that later cycles read.
+    // The route audit (src/model/routing/) calls `request` to set the prefixes that later cycles read.
     return {
       advertisedTo,
       advertisements,

@@ -2,7 +2,7 @@ import { awaitsFirstRead, type CheckInput } from '../../../checks/check.ts';
 import type { Finding } from '../../../checks/finding.ts';
 import { faultsByName } from '../../../checks/index.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../../model/cluster-view.ts';
-import { allInstances, instancesByName } from '../../../model/index-of-instances.ts';
+import { allInstances, instancesByName } from '../../../model/instances/index-of-instances.ts';
 import { listProbes } from '../../../model/probes/probes.ts';
 import { probeTargets } from '../../../model/probes/targets.ts';
 import { type Thing, thingOf } from '../../../model/things.ts';

@@ -3,9 +3,14 @@ import type { FactsView } from '../../../engine/insight.ts';
 import type { Memory } from '../../../engine/memory.ts';
 import { changeInstances } from '../../../model/changed-facts.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../../model/cluster-view.ts';
-import { isAllowedToStop } from '../../../model/exceptions.ts';
-import { allInstances, instanceName, instancesByName, knownInstances } from '../../../model/index-of-instances.ts';
-import { hasFailed, isInService } from '../../../model/instances.ts';
+import { isAllowedToStop } from '../../../model/instances/exceptions.ts';
+import {
+  allInstances,
+  instanceName,
+  instancesByName,
+  knownInstances,
+} from '../../../model/instances/index-of-instances.ts';
+import { hasFailed, isInService } from '../../../model/instances/instances.ts';
 import { timing } from '../../../model/timing.ts';
 import type { InstanceFacts } from '../../../sources/lxd/facts.ts';
 import type { PlannedWork } from './work.ts';

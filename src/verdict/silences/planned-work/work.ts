@@ -1,6 +1,6 @@
 import type { CheckInput } from '../../../checks/check.ts';
-import { instanceName } from '../../../model/index-of-instances.ts';
-import { listServerNames } from '../../../model/server-names.ts';
+import { instanceName } from '../../../model/instances/index-of-instances.ts';
+import { listServerNames } from '../../../model/members/server-names.ts';
 import { thingId } from '../../../model/things.ts';
 import { instanceThing } from '../../../model/things-of-facts.ts';
 import { timing } from '../../../model/timing.ts';

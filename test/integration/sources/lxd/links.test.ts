@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listNotVerified } from '../../../../src/model/not-verified.ts';
+import { listNotVerified } from '../../../../src/model/watching/not-verified.ts';
 import type { Answers } from '../../../sources/lxd/fake-cluster.ts';
 import { readHost, type WatchedHost, watchHost } from '../../../sources/lxd/recorded-host.ts';
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { listNotVerified } from '../../../../src/model/not-verified.ts';
+import { listNotVerified } from '../../../../src/model/watching/not-verified.ts';
 import { listWithoutMemoryCgroup, readInstanceMemory } from '../../../../src/sources/lxd/collectors/native-facts.ts';
 import { viewOf } from '../../../insights/targets.ts';
 

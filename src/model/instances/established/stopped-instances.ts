@@ -1,0 +1,77 @@
+import type { FactsView } from '../../../engine/insight.ts';
+import type { InstanceFacts } from '../../../sources/lxd/facts.ts';
+import { changeInstances } from '../../changed-facts.ts';
+import { type ClusterView, viewCluster } from '../../cluster-view.ts';
+import { memberThatMoves } from '../../members/maintenance.ts';
+import { timing } from '../../timing.ts';
+import { isAllowedToStop, switchesOff } from '../exceptions.ts';
+import { isInService, wasStopped } from '../instances.ts';
+import { advance, type Entry } from './established.ts';
+
+/** What was learned about the instances while they ran. */
+export interface Past {
+  /** No instance is known yet, so one with `boot.autostart` is not taken for an import. */
+  readonly isFirstLook: boolean;
+  entryOf(instance: InstanceFacts): Entry | undefined;
+  hasServed(instance: InstanceFacts): boolean;
+  /** The only sign that an earlier release has seen it run. */
+  hasHadAddress(instance: InstanceFacts): boolean;
+  /** When an earlier read first showed its current stop. */
+  stoppedSince(instance: InstanceFacts): number | undefined;
+  wasUnexplained(instance: InstanceFacts): boolean;
+  /** False if `limits` switches InstanceStopUnexplained off. Its probes must then not alert in its place. */
+  readonly reportsUnexplained: boolean;
+}
+
+/** Judges the stopped instances for which rackwatch saw no request: sets `isExpected`, `isDormant` and `stopReason`. */
+export function withExpectations(facts: FactsView, past: Past, nowMs: number): FactsView {
+  return changeInstances(facts, (instance) => {
+    const { lastPowerRunning, requestedStopAtMs: releasedAtMs, state, stopReason, uuid } = instance;
+    if (isUnexplained(instance, past, facts)) {
+      const stoppedAtMs = past.stoppedSince(instance) ?? nowMs;
+      const isExpected =
+        nowMs - stoppedAtMs >= timing.instance.shortStop && nowMs - stoppedAtMs < timing.instance.forgetStop;
+      return { ...instance, stopReason: 'unknown', stoppedAtMs, isExpected };
+    }
+    if (state !== 'stopped' || !(lastPowerRunning || stopReason)) return instance;
+    const subject = { name: '', scope: uuid, works: undefined, ageMs: undefined, releasedAtMs };
+    const entry = advance(past.entryOf(instance), subject, nowMs);
+    const mayHaveRun = () => (past.isFirstLook && instance.autostart) || past.hasHadAddress(instance);
+    const hasRun = entry ? entry.sinceMs !== undefined : mayHaveRun();
+    if (!hasRun && !stopReason && !isAway(instance.member, viewCluster(facts))) return { ...instance, isDormant: true };
+    return { ...instance, isExpected: entry?.isEstablished || hasRunForLong(instance) || past.hasServed(instance) };
+  });
+}
+
+/** A crash and a requested stop leave the same state. The first read that shows the stop decides whether it is excused. */
+function isUnexplained(instance: InstanceFacts, past: Past, facts: FactsView): boolean {
+  const { isStopRequested, lastPowerRunning, neverStarted, startProtected, state, stopReason } = instance;
+  if (state !== 'stopped' && !wasStopped(instance)) return false;
+  if (stopReason || isStopRequested || lastPowerRunning || neverStarted || startProtected) return false;
+  if (!past.reportsUnexplained || isInService(instance)) return false;
+  if (isAllowedToStop(instance) || switchesOff(instance, 'InstanceStopUnexplained')) return false;
+  if (past.stoppedSince(instance) !== undefined) return past.wasUnexplained(instance);
+  if (state !== 'stopped' || isAway(instance.member, viewCluster(facts)) || memberThatMoves(facts, instance))
+    return false;
+  return isEstablishedOrServing(instance, past);
+}
+
+type Run = Pick<Past, 'entryOf' | 'hasServed' | 'stoppedSince'>;
+
+function isEstablishedOrServing(instance: InstanceFacts, past: Run): boolean {
+  const entry = past.entryOf(instance);
+  if (!entry || entry.scope !== (instance.uuid ?? entry.scope)) return false;
+  return entry.isEstablished || past.hasServed(instance);
+}
+
+/** Whether a crash would have been reported at the last read. */
+export const wasExpectedToRun = (instance: InstanceFacts, past: Run): boolean =>
+  past.stoppedSince(instance) === undefined && isEstablishedOrServing(instance, past);
+
+/** An evacuation leaves the same power state as an import. */
+export const isAway = (name: string, { maintenance = [], members = [] }: ClusterView): boolean =>
+  members.some((member) => member.name === name && member.status !== 'online') ||
+  maintenance.some(({ member }) => member === name);
+
+const hasRunForLong = ({ lastUsedAt = Number.NEGATIVE_INFINITY, stoppedAtMs }: InstanceFacts): boolean =>
+  stoppedAtMs !== undefined && stoppedAtMs - 1000 * lastUsedAt >= timing.instance.established;

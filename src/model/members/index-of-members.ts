@@ -1,0 +1,80 @@
+import { stripBrackets } from '../../engine/brackets.ts';
+import type { FactsView } from '../../engine/insight.ts';
+import { bmcFacts } from '../../sources/bmc/facts.ts';
+import { cephFacts } from '../../sources/ceph/facts.ts';
+import type { InstanceFacts } from '../../sources/lxd/facts.ts';
+import { type HostFacts, lxdFacts, type MemberFacts } from '../../sources/lxd/facts.ts';
+import { ovnFacts } from '../../sources/ovn/facts.ts';
+import { isRunning } from '../cluster-view.ts';
+import { currentList, knownList } from '../known-list.ts';
+import { oncePerView } from '../once-per-view.ts';
+
+/** A member in LXD's list, and whether it answers. */
+export interface KnownMember extends MemberFacts {
+  /**
+   * Whether rackwatch reaches the member. LXD's status only stands in before the first attempt: LXD needs 20 s to detect
+   * a failed member, never reports evacuated members as offline, and does report busy ones.
+   */
+  readonly answers: boolean;
+}
+
+/** Members by name. Empty while LXD's list is unknown. */
+export const membersByName = oncePerView((facts): ReadonlyMap<string, KnownMember> => {
+  const reachable = new Map(facts.reachability(lxdFacts).map(({ target, up }) => [target, up]));
+  return new Map(
+    (knownList(facts, lxdFacts, 'members') ?? []).map((member) => {
+      const answers = reachable.get(member.name) ?? !['offline', 'evacuated'].includes(member.status);
+      return [member.name, { ...member, answers }];
+    }),
+  );
+});
+
+/** Members that answer and are not evacuated, so that instances can move to them. */
+export const onlineMembers = oncePerView((facts): readonly KnownMember[] =>
+  [...membersByName(facts).values()].filter(({ answers, status }) => answers && status === 'online'),
+);
+
+/** Host name or address of the member's API; empty if its URL is invalid. */
+export const apiHostOf = ({ url }: MemberFacts): string =>
+  URL.canParse(url) ? stripBrackets(new URL(url).hostname) : '';
+
+/** Last measurements of each host, by member. */
+export const hostsByMember = (facts: FactsView): ReadonlyMap<string, HostFacts> =>
+  new Map(facts.of(lxdFacts).flatMap(({ facts: { host }, target }) => (host ? [[target, host] as const] : [])));
+
+/** Whether each member is powered on, according to the BMCs that answer. */
+export const powerByMember = oncePerView(
+  (facts): ReadonlyMap<string, boolean> =>
+    new Map(
+      facts.of(bmcFacts).flatMap(({ facts: { member, powerOn, reachable }, up }) => {
+        const isKnown = up && reachable !== false && member !== undefined && powerOn !== undefined;
+        return isKnown ? [[member, powerOn] as const] : [];
+      }),
+    ),
+);
+
+/** Members on which a daemon other than LXD answers rackwatch, or the other members. */
+const membersWithLife = oncePerView(
+  (facts): ReadonlySet<string> =>
+    new Set([
+      ...currentList(facts, ovnFacts, 'tunnels').flatMap(({ peer, up }) => (up ? peer : [])),
+      ...facts
+        .of(cephFacts)
+        .flatMap(({ facts: { mons }, up }) => (up && mons?.mons) || [])
+        .flatMap(({ member, reachable }) => (reachable ? member : [])),
+    ]),
+);
+
+/**
+ * Whether the whole server of a known member seems to be down, and not only its LXD. False while no LXD target answers.
+ */
+export const isMemberDown = (facts: FactsView, member: string): boolean =>
+  membersByName(facts).get(member)?.answers === false &&
+  facts.of(lxdFacts).some(({ up }) => up) &&
+  (powerByMember(facts).get(member) === false || !membersWithLife(facts).has(member));
+
+/** LXD reports no state for the instances of an offline member. They keep running as long as their server does. */
+export function seemsToRun(facts: FactsView, { configUnknown, lastKnownState, member, state }: InstanceFacts): boolean {
+  const isUnreported = configUnknown || (state === 'error' && membersByName(facts).get(member)?.status === 'offline');
+  return isRunning({ state: isUnreported ? (lastKnownState ?? 'running') : state }) && !isMemberDown(facts, member);
+}

@@ -1,0 +1,127 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { groupBy } from '../../engine/list-at.ts';
+import { type InstanceFacts, lxdFacts, type NetworkFacts, type NicFacts } from '../../sources/lxd/facts.ts';
+import type { GatewayFacts } from '../../sources/ovn/facts.ts';
+import { ovnFacts, type PortFacts, type RouterFacts } from '../../sources/ovn/facts.ts';
+import { instancesByUuid } from '../instances/index-of-instances.ts';
+import { completeList, currentList, knownList } from '../known-list.ts';
+import { oncePerView } from '../once-per-view.ts';
+import { canonicalAddress } from '../routing/prefix.ts';
+
+interface NetworkNames {
+  readonly lxdNetwork: string;
+  readonly project: string;
+}
+
+/** An OVN port, and the LXD instance that it belongs to. */
+interface KnownPort extends PortFacts {
+  /** Undefined if LXD has no instance with this UUID. */
+  readonly instance: InstanceFacts | undefined;
+}
+
+/** Instance ports of all OVN targets. */
+export const knownInstancePorts = oncePerView((facts): readonly KnownPort[] => {
+  const instances = instancesByUuid(facts);
+  const ports = knownList(facts, ovnFacts, 'ports') ?? [];
+  // V8 gives each object that starts with a spread a hidden class of its own, so these copies are faster to read.
+  return ports.map((port) => ({ instance: instances.get(port.instanceUuid), ...port }));
+});
+
+/** Ports by network name in OVN. */
+export const portsByNetwork = oncePerView(
+  (facts): ReadonlyMap<string, readonly KnownPort[]> => groupBy(knownInstancePorts(facts), ({ network }) => network),
+);
+
+/** Networks of LXD by `PROJECT/NAME`, such as `default/web`. */
+export const networksByName = oncePerView(
+  (facts): ReadonlyMap<string, NetworkFacts> =>
+    new Map(
+      (knownList(facts, lxdFacts, 'networks') ?? []).map((network) => [`${network.project}/${network.name}`, network]),
+    ),
+);
+
+/** Undefined for an interface of the host. Bridges are always in the project `default`. */
+export const networkOfNic = (facts: FactsView, { project }: InstanceFacts, nic: NicFacts): NetworkFacts | undefined =>
+  networksByName(facts).get(`${project}/${nic.network}`) ?? networksByName(facts).get(`default/${nic.network}`);
+
+/** Returns a function that maps an instance's project to the project of its networks: the same one or `default`. */
+export const networkProjectLookup = oncePerView((facts): ((project: string) => string) => {
+  const projects = knownList(facts, lxdFacts, 'projects') ?? [];
+  const withoutNetworks = new Set(projects.filter(({ ownNetworks }) => !ownNetworks).map(({ name }) => name));
+  return (project) => (withoutNetworks.has(project) ? 'default' : project);
+});
+
+/**
+ * Maps each OVN network to its name and project in LXD, using the first instance with a port on the network, or else
+ * the addresses of its router: Incus deletes the port when an instance stops.
+ */
+export const networkNames = oncePerView((facts): ReadonlyMap<string, NetworkNames> => {
+  const projectOf = networkProjectLookup(facts);
+  const names = new Map<string, NetworkNames>();
+  for (const [network, ports] of portsByNetwork(facts)) {
+    for (const { device, instance } of ports) {
+      const lxdNetwork = instance?.nics.find((nic) => nic.device === device)?.network;
+      if (!instance || lxdNetwork === undefined) continue;
+      names.set(network, { lxdNetwork, project: projectOf(instance.project) });
+      break;
+    }
+  }
+  const routers = (knownList(facts, ovnFacts, 'routers') ?? []).filter(({ network }) => !names.has(network));
+  for (const [network, { name, project }] of matchByAddresses(routers, unnamedNetworks(facts, names)))
+    names.set(network, { lxdNetwork: name, project });
+  return names;
+});
+
+/** OVN networks of LXD that are not among `names`. */
+export function unnamedNetworks(facts: FactsView, names: ReadonlyMap<string, NetworkNames>): readonly NetworkFacts[] {
+  const named = new Set([...names.values()].map(({ lxdNetwork, project }) => `${project}/${lxdNetwork}`));
+  return [...networksByName(facts)].flatMap(([name, network]) =>
+    network.kind === 'ovn' && !named.has(name) ? [network] : [],
+  );
+}
+
+/** Omits networks with the same addresses as another one, which is possible without a common uplink. */
+function matchByAddresses(routers: readonly RouterFacts[], networks: readonly NetworkFacts[]) {
+  const networksByKey = groupBy(networks, ({ ipv4, ipv6 }) =>
+    addressKey([ipv4.nexthop, ipv6.nexthop], [ipv4.address, ipv6.address]),
+  );
+  const routersByKey = groupBy(routers, ({ external, internal }) => addressKey(external, internal));
+  return [...routersByKey].flatMap(([key, [router, ...otherRouters]]) => {
+    const [network, ...otherNetworks] = networksByKey.get(key) ?? [];
+    const isUnique = otherRouters.length + otherNetworks.length === 0;
+    return router && network && isUnique ? [[router.network, network] as const] : [];
+  });
+}
+
+const addressKey = (...lists: readonly (readonly (string | undefined)[])[]): string =>
+  lists
+    .map((addresses) => addresses.flatMap((address) => canonicalAddress(address?.replace(/\/.*/, '') ?? '') ?? []))
+    .map((addresses) => addresses.toSorted().join())
+    .join(' ');
+
+/** The name of an OVN network in texts: `PROJECT/NAME` as in LXD or Incus, or else its name in OVN. */
+export function networkTitle(facts: FactsView, network: string): string {
+  const names = networkNames(facts).get(network);
+  return names ? `${names.project}/${names.lxdNetwork}` : network;
+}
+
+/** The current gateways by `PROJECT/NAME` of their network. */
+export const gatewaysByNetwork = oncePerView(
+  (facts): ReadonlyMap<string, GatewayFacts> =>
+    new Map(
+      currentList(facts, ovnFacts, 'gateways').flatMap((gateway) => {
+        const names = networkNames(facts).get(gateway.network);
+        return names ? [[`${names.project}/${names.lxdNetwork}`, gateway] as const] : [];
+      }),
+    ),
+);
+
+/** Whether the instances, and the networks with their forwards and load balancers, are current and complete. */
+export const knowsNetworks = oncePerView(
+  (facts): boolean =>
+    completeList(facts, lxdFacts, 'instances') !== undefined &&
+    completeList(facts, lxdFacts, 'networks')?.every(areListenersKnown) === true,
+);
+
+export const areListenersKnown = ({ forwards, loadBalancers }: NetworkFacts): boolean =>
+  forwards !== undefined && loadBalancers !== undefined;

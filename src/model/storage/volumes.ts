@@ -1,0 +1,99 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { groupBy } from '../../engine/list-at.ts';
+import { type DiskFacts, driverOf, type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
+import { instanceName, instancesByName } from '../instances/index-of-instances.ts';
+import { instanceDisks } from '../instances/instance-disks.ts';
+import { currentList, knownList } from '../known-list.ts';
+import { oncePerView } from '../once-per-view.ts';
+
+export interface Volume {
+  /** `PROJECT/NAME` for a root disk. `PROJECT/POOL/NAME` for a custom volume, and `/MEMBER` if it has one. */
+  readonly id: string;
+  readonly kind: 'root' | 'custom';
+  readonly project: string;
+  readonly name: string;
+  readonly pool: string | undefined;
+  /** A custom volume only has one in a local pool of a cluster. */
+  readonly member: string | undefined;
+  readonly usedBytes: number;
+  /** Undefined if only its pool limits it. */
+  readonly sizeBytes: number | undefined;
+  /** `usedBytes` counts the allocated blocks, which deleted data keeps. */
+  readonly isUpperBound?: boolean | undefined;
+}
+
+/** The root disks and custom volumes whose usage is known, the largest first. */
+export const listVolumes = oncePerView((facts): readonly Volume[] =>
+  [...rootDisks(facts), ...customVolumes(facts)].sort((a, b) => b.usedBytes - a.usedBytes || (a.id < b.id ? -1 : 1)),
+);
+
+const devicesByInstance = oncePerView((facts) => groupBy(currentList(facts, lxdFacts, 'disks'), instanceName));
+const mountsByInstance = oncePerView((facts) => groupBy(currentList(facts, lxdFacts, 'filesystems'), instanceName));
+
+/** Without a quota, the size of a ZFS dataset is its usage plus the free space of the pool. */
+const ownSize = (disk: DiskFacts, device: DiskFacts | undefined) =>
+  disk.isDataset && device?.sizeBytes === undefined ? undefined : disk.sizeBytes;
+
+function rootDisks(facts: FactsView): Iterable<Volume> {
+  // Two members can report an instance that has just moved.
+  const byId = new Map<string, Volume>();
+  for (const disk of instanceDisks(facts)) {
+    if (!disk.isRoot) continue;
+    const { isUpperBound, name, project, usedBytes } = disk;
+    const id = instanceName(disk);
+    const { kind, member, pools } = instancesByName(facts).get(id) ?? {};
+    const devices = devicesByInstance(facts).get(id);
+    const device = devices?.find(({ isRoot }) => isRoot);
+    const sizeBytes = kind === 'virtual-machine' ? disk.sizeBytes : ownSize(disk, device);
+    byId.set(id, { id, kind: 'root', project, name, pool: pools?.[0], member, usedBytes, sizeBytes, isUpperBound });
+  }
+  return byId.values();
+}
+
+/** As for root disks, a mounted file system has precedence over the values of the storage driver. */
+function customVolumes(facts: FactsView): Iterable<Volume> {
+  const { ofDevices, ofMounts } = attachedVolumes(facts);
+  const byId = new Map<string, Volume>();
+  for (const volume of [...ofDevices, ...currentList(facts, lxdFacts, 'volumeUse'), ...ofMounts]) {
+    const id = [volume.project, volume.pool, volume.name, volume.member].filter(Boolean).join('/');
+    byId.set(id, {
+      ...volume,
+      id,
+      isUpperBound: volume.isUpperBound ?? byId.get(id)?.isUpperBound,
+      kind: 'custom',
+      member: volume.member || undefined,
+    });
+  }
+  return byId.values();
+}
+
+type VolumeUse = LxdFacts['volumeUse'][number];
+
+/** The usage as the instances report it. On LXD and on Ceph, the list of a pool has none. */
+function attachedVolumes(facts: FactsView) {
+  const pools = new Map(knownList(facts, lxdFacts, 'pools')?.map((pool) => [pool.name, pool]));
+  const ofDevices: VolumeUse[] = [];
+  const ofMounts: VolumeUse[] = [];
+  for (const { device: deviceName, instance, path, volume } of currentList(facts, lxdFacts, 'attachments')) {
+    const pool = pools.get(volume.pool);
+    // For CephFS, the server reports the quota as the usage.
+    if (!pool || pool.driver === 'cephfs') continue;
+    const key = pool.shared ? { ...volume, member: '' } : volume;
+    const device = findDisk(devicesByInstance(facts).get(instance), deviceName);
+    if (device)
+      ofDevices.push({
+        ...key,
+        usedBytes: device.usedBytes,
+        sizeBytes: device.sizeBytes,
+        isUpperBound: !path || undefined,
+      });
+    // These mounts can show the whole pool. In a virtual machine, they do not show their type.
+    if (driverOf(pool).mountsShowPool || device?.isUpperBound) continue;
+    const mount = findDisk(mountsByInstance(facts).get(instance), path);
+    if (mount) ofMounts.push({ ...key, usedBytes: mount.usedBytes, sizeBytes: ownSize(mount, device) });
+  }
+  return { ofDevices, ofMounts };
+}
+
+const findDisk = (disks: readonly DiskFacts[] | undefined, name: string | undefined) =>
+  disks?.find(({ mountOrDevice }) => mountOrDevice === name);
