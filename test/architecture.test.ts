@@ -239,7 +239,7 @@ describe('what may only shrink', () => {
   });
 
   test('the fields of a fault', () => {
-    const [fault] = /^export interface Fault \{.*?^\}/ms.exec(read('src/checks/finding.ts')) ?? [];
+    const [fault] = /^export interface Fault \{.*?^\}/ms.exec(read('src/checks/framework/finding.ts')) ?? [];
     expect(fault?.match(/^ {2}readonly /gm)).toHaveLength(38);
   });
 });

@@ -1,5 +1,5 @@
-import { enumerate, plural } from '../checks/finding.ts';
-import { withoutDefaultProject } from '../checks/lone-project.ts';
+import { enumerate, plural } from '../checks/framework/finding.ts';
+import { withoutDefaultProject } from '../checks/framework/lone-project.ts';
 import { plainText } from '../engine/plain-text.ts';
 import type { PreflightResponse, ReasonResponse } from '../http/responses/preflight.ts';
 

@@ -1,4 +1,4 @@
-import { enumerate } from '../checks/finding.ts';
+import { enumerate } from '../checks/framework/finding.ts';
 import { duration } from '../config/duration.ts';
 import { codeOf, describeError } from '../engine/errors.ts';
 import { plainText } from '../engine/plain-text.ts';

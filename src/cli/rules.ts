@@ -1,9 +1,9 @@
-import { createLimits, limitsByKey } from '../checks/limits.ts';
+import { createLimits, limitsByKey } from '../checks/framework/limits.ts';
 import { renderRuleFiles } from '../rules/render.ts';
 import { groupsOf, type RuleFile } from '../rules/rule.ts';
 import { toPrometheusRule, toYaml } from '../rules/yaml.ts';
 import { limitsNotice, withComments } from './alerts/comments.ts';
-import { fillInLimits, readFrozenExpressions, withFrozenRecordings } from './alerts/frozen.ts';
+import { fillInLimits, readFrozenExpressions, withFrozenRecordings } from './alerts/legacy-rules.ts';
 import { parseLimitOptions } from './alerts/limit-options.ts';
 import type { CliOptions } from './options.ts';
 

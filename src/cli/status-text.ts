@@ -1,4 +1,4 @@
-import { enumerate, findingKey, plural } from '../checks/finding.ts';
+import { enumerate, findingKey, plural } from '../checks/framework/finding.ts';
 import { plainText } from '../engine/plain-text.ts';
 import { shellWord } from '../engine/shell-word.ts';
 import type { ServerResponse } from '../http/responses/servers.ts';

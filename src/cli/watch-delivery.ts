@@ -1,6 +1,6 @@
 import type { App } from '../app.ts';
-import { affectsState, type FindingId } from '../checks/finding.ts';
-import { createLimits } from '../checks/limits.ts';
+import { affectsState, type FindingId } from '../checks/framework/finding.ts';
+import { createLimits } from '../checks/framework/limits.ts';
 import { alertingInterrupted, notScraped } from '../checks/watching/interruptions.ts';
 import type { AlertmanagerLink } from '../delivery/alertmanager.ts';
 import { MAX_SCRAPE_GAP_MS } from '../delivery/watcher.ts';

@@ -1,8 +1,8 @@
 import * as z from 'zod';
-import type { FaultDefinition } from '../checks/definition.ts';
+import type { FaultDefinition } from '../checks/framework/definition.ts';
+import { delayKey, type LimitSettings, limitsByKey } from '../checks/framework/limits.ts';
+import type { Limit } from '../checks/framework/template.ts';
 import { faults, faultsByName } from '../checks/index.ts';
-import { delayKey, type LimitSettings, limitsByKey } from '../checks/limits.ts';
-import type { Limit } from '../checks/template.ts';
 
 /** @param error for 0 and less, where these are not allowed */
 const numberSchemas = (error?: string) => ({

@@ -1,5 +1,5 @@
 import type { App } from '../app.ts';
-import { type DatedFinding, enumerate, type FindingId, findingKey, titleOf } from '../checks/finding.ts';
+import { type DatedFinding, enumerate, type FindingId, findingKey, titleOf } from '../checks/framework/finding.ts';
 import { describeError } from '../engine/errors.ts';
 import type { Confirmation } from '../ui/context.ts';
 import { findingsOf } from '../verdict/incidents/verdict.ts';

@@ -1,5 +1,5 @@
 import type { Logger } from 'pino';
-import { type VerdictState, verdictStates } from '../checks/finding.ts';
+import { type VerdictState, verdictStates } from '../checks/framework/finding.ts';
 import { loadHttpOptions } from '../config/http-access.ts';
 import type { Config } from '../config/schema.ts';
 import { describeError } from '../engine/errors.ts';

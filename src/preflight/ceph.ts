@@ -1,4 +1,4 @@
-import { enumerate, plural } from '../checks/finding.ts';
+import { enumerate, plural } from '../checks/framework/finding.ts';
 import type { OsdUnit } from '../model/redundancy/services/ceph.ts';
 import { isFresh } from '../model/storage/ceph-layout.ts';
 import { thingId } from '../model/things.ts';

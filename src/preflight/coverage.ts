@@ -1,5 +1,5 @@
-import type { WatchedTarget } from '../checks/check.ts';
-import { enumerate } from '../checks/finding.ts';
+import type { WatchedTarget } from '../checks/framework/check.ts';
+import { enumerate } from '../checks/framework/finding.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { hasHiddenProjects } from '../model/instances/index-of-instances.ts';
 import { knownList } from '../model/known-list.ts';

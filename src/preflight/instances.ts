@@ -1,5 +1,5 @@
-import { enumerate, plural } from '../checks/finding.ts';
-import { hasLoneProject } from '../checks/lone-project.ts';
+import { enumerate, plural } from '../checks/framework/finding.ts';
+import { hasLoneProject } from '../checks/framework/lone-project.ts';
 import { gibibytes } from '../engine/units.ts';
 import { instanceName, instancesByName } from '../model/instances/index-of-instances.ts';
 import { currentList } from '../model/known-list.ts';

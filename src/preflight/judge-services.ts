@@ -1,4 +1,4 @@
-import { enumerate } from '../checks/finding.ts';
+import { enumerate } from '../checks/framework/finding.ts';
 import { groupBy } from '../engine/list-at.ts';
 import { membersByName } from '../model/members/index-of-members.ts';
 import type { Remainder } from '../model/redundancy/services/remainder.ts';

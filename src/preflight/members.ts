@@ -1,4 +1,4 @@
-import { type DatedFinding, plural } from '../checks/finding.ts';
+import { type DatedFinding, plural } from '../checks/framework/finding.ts';
 import { forwardedMembers } from '../checks/watching/silent-servers.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { viewCluster } from '../model/cluster-view.ts';

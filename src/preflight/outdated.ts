@@ -1,4 +1,4 @@
-import type { CheckInput } from '../checks/check.ts';
+import type { CheckInput } from '../checks/framework/check.ts';
 import { describeOutdated, settingThing } from '../checks/watching/outdated-settings.ts';
 import { knownList } from '../model/known-list.ts';
 import { thingId } from '../model/things.ts';

@@ -1,4 +1,4 @@
-import { enumerate, plural } from '../checks/finding.ts';
+import { enumerate, plural } from '../checks/framework/finding.ts';
 import type { OsdUnit } from '../model/redundancy/services/ceph.ts';
 import type { PoolService } from '../model/redundancy/services/pools.ts';
 import { countDegraded, countPgs, withData } from '../model/redundancy/services/pools.ts';

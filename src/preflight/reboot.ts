@@ -1,4 +1,4 @@
-import type { CheckInput } from '../checks/check.ts';
+import type { CheckInput } from '../checks/framework/check.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { changeFacts, changeTargets } from '../model/changed-facts.ts';
 import { isRunning } from '../model/cluster-view.ts';

@@ -1,6 +1,6 @@
 import { overlapMs } from '../archive/calendar.ts';
 import { uptimePercent } from '../archive/uptime.ts';
-import { capitalized, enumerate, plural } from '../checks/finding.ts';
+import { capitalized, enumerate, plural } from '../checks/framework/finding.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../engine/units.ts';
 import { formatDuration, formatValue } from '../usage/format.ts';
 import { MAX_LISTED } from '../verdict/history/incident-archive.ts';

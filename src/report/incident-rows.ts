@@ -1,5 +1,5 @@
 import { coveredMs } from '../archive/calendar.ts';
-import { plural } from '../checks/finding.ts';
+import { plural } from '../checks/framework/finding.ts';
 import { groupBy } from '../engine/list-at.ts';
 import { MINUTE_MS } from '../engine/units.ts';
 import { formatDuration } from '../usage/format.ts';

@@ -1,6 +1,6 @@
 import { addDays, coveredMs, lastDays, type Period } from '../archive/calendar.ts';
 import { keyOfSubject, MONITORING, type Subject, sumTimes, type Times, UptimeByDay } from '../archive/uptime.ts';
-import { hasLoneProject } from '../checks/lone-project.ts';
+import { hasLoneProject } from '../checks/framework/lone-project.ts';
 import { listProbeTitles } from '../checks/probes/titles.ts';
 import { groupBy } from '../engine/list-at.ts';
 import { DAY_MS } from '../engine/units.ts';

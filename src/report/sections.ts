@@ -1,5 +1,5 @@
 import { uptimePercent } from '../archive/uptime.ts';
-import { capitalized, enumerate, plural } from '../checks/finding.ts';
+import { capitalized, enumerate, plural } from '../checks/framework/finding.ts';
 import { groupBy } from '../engine/list-at.ts';
 import { DAY_MS, MINUTE_MS } from '../engine/units.ts';
 import { formatDuration } from '../usage/format.ts';

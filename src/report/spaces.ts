@@ -1,7 +1,7 @@
 import type { Period } from '../archive/calendar.ts';
 import { type Grid, gridUntil } from '../archive/means.ts';
 import type { SeriesId } from '../archive/values.ts';
-import { memberSuffix } from '../checks/finding.ts';
+import { memberSuffix } from '../checks/framework/finding.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { DAY_MS, HOUR_MS } from '../engine/units.ts';
 import { knownList } from '../model/known-list.ts';

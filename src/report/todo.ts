@@ -1,4 +1,4 @@
-import { affectsState, type DatedFinding, enumerate, type Finding } from '../checks/finding.ts';
+import { affectsState, type DatedFinding, enumerate, type Finding } from '../checks/framework/finding.ts';
 import type { FaultName } from '../engine/fault-names.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { groupBy } from '../engine/list-at.ts';

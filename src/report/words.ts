@@ -1,7 +1,7 @@
 import { localOffset, type Period } from '../archive/calendar.ts';
 import type { Subject } from '../archive/uptime.ts';
-import { enumerate, plural } from '../checks/finding.ts';
-import { withoutDefaultProject } from '../checks/lone-project.ts';
+import { enumerate, plural } from '../checks/framework/finding.ts';
+import { withoutDefaultProject } from '../checks/framework/lone-project.ts';
 import { DAY_MS, MINUTE_MS } from '../engine/units.ts';
 import { formatDuration, formatTime, formatValue } from '../usage/format.ts';
 import type { Affected } from '../verdict/history/affected.ts';

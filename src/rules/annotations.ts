@@ -1,7 +1,7 @@
-import { hasFindings, identityOf } from '../checks/alert-series.ts';
-import type { FaultDefinition } from '../checks/definition.ts';
-import { heldPeriods, utcOffset } from '../checks/recordings.ts';
-import { cluster, type RenderContext, render, template } from '../checks/template.ts';
+import { hasFindings, identityOf } from '../checks/framework/alert-series.ts';
+import type { FaultDefinition } from '../checks/framework/definition.ts';
+import { heldPeriods, utcOffset } from '../checks/framework/recordings.ts';
+import { cluster, type RenderContext, render, template } from '../checks/framework/template.ts';
 import { ofOutage, outage } from '../checks/watching/outage.ts';
 import { endedAlerts } from './finding-rules.ts';
 import { panelId } from './panel-id.ts';

@@ -1,4 +1,4 @@
-import { recorded } from '../checks/recordings.ts';
+import { recorded } from '../checks/framework/recordings.ts';
 import type { RecordingFile } from './files.ts';
 
 export const ipmiExporterRecordings: RecordingFile = {

@@ -1,5 +1,5 @@
-import type { RuleFileName } from '../checks/definition.ts';
-import type { Recording } from '../checks/template.ts';
+import type { RuleFileName } from '../checks/framework/definition.ts';
+import type { Recording } from '../checks/framework/template.ts';
 
 /** A file without alerts. */
 export interface RecordingFile {

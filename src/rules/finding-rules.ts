@@ -1,9 +1,17 @@
-import { hasFindings, identityOf } from '../checks/alert-series.ts';
-import type { FaultDefinition } from '../checks/definition.ts';
+import { hasFindings, identityOf } from '../checks/framework/alert-series.ts';
+import type { FaultDefinition } from '../checks/framework/definition.ts';
+import {
+  endedAlertsOf,
+  heldAlertsOf,
+  mergedAlerts,
+  onProcess,
+  perFile,
+  RANK,
+  recorded,
+} from '../checks/framework/recordings.ts';
+import { cluster, promql, type Recording, type Template, type Text } from '../checks/framework/template.ts';
 import { faults } from '../checks/index.ts';
 import { absenceMatcher } from '../checks/members/absence.ts';
-import { endedAlertsOf, heldAlertsOf, mergedAlerts, onProcess, perFile, RANK, recorded } from '../checks/recordings.ts';
-import { cluster, promql, type Recording, type Template, type Text } from '../checks/template.ts';
 import { speakers } from '../checks/watching/outage.ts';
 import { prometheusDuration } from '../engine/units.ts';
 import { timing } from '../model/timing.ts';

@@ -1,5 +1,5 @@
-import { lxdOrIncus, recorded } from '../checks/recordings.ts';
-import { cluster, promql } from '../checks/template.ts';
+import { lxdOrIncus, recorded } from '../checks/framework/recordings.ts';
+import { cluster, promql } from '../checks/framework/template.ts';
 import type { RecordingFile } from './files.ts';
 
 /** A virtual machine has 0 processes while its agent does not answer. */

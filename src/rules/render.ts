@@ -1,11 +1,11 @@
-import { sourcesOf, sourcesOfAlert } from '../checks/alert-inputs.ts';
-import { followsFindings, hasFindings, identityOf, isForProbe } from '../checks/alert-series.ts';
-import type { FaultDefinition } from '../checks/definition.ts';
+import { sourcesOf, sourcesOfAlert } from '../checks/framework/alert-inputs.ts';
+import { followsFindings, hasFindings, identityOf, isForProbe } from '../checks/framework/alert-series.ts';
+import type { FaultDefinition } from '../checks/framework/definition.ts';
+import { defaultLimits } from '../checks/framework/limits.ts';
+import { heldAcceptances } from '../checks/framework/recordings.ts';
+import type { Limits } from '../checks/framework/template.ts';
+import { type Recording, type RenderContext, render } from '../checks/framework/template.ts';
 import { faults } from '../checks/index.ts';
-import { defaultLimits } from '../checks/limits.ts';
-import { heldAcceptances } from '../checks/recordings.ts';
-import type { Limits } from '../checks/template.ts';
-import { type Recording, type RenderContext, render } from '../checks/template.ts';
 import { explainedAlerts } from '../checks/watching/outage.ts';
 import { prometheusDuration } from '../engine/units.ts';
 import { timing } from '../model/timing.ts';

@@ -1,4 +1,4 @@
-import { alertLabelNames, thingLabelNames } from '../checks/alert-series.ts';
+import { alertLabelNames, thingLabelNames } from '../checks/framework/alert-series.ts';
 import { type Emit, gauge, info, type Metric } from '../engine/metric.ts';
 import type { ActiveAlert } from '../verdict/alerts/lifecycle.ts';
 import type { AlertReport } from '../verdict/alerts/report.ts';

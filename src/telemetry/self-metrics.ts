@@ -1,5 +1,5 @@
-import type { CheckInput } from '../checks/check.ts';
-import { verdictStates } from '../checks/finding.ts';
+import type { CheckInput } from '../checks/framework/check.ts';
+import { verdictStates } from '../checks/framework/finding.ts';
 import { merge } from '../engine/merge.ts';
 import { counter, type Emit, emitState, gauge, info, type Metric } from '../engine/metric.ts';
 import { countSeries } from '../engine/snapshot.ts';

@@ -1,4 +1,4 @@
-import { readsFamily } from '../checks/metric-names.ts';
+import { readsFamily } from '../checks/framework/metric-names.ts';
 import { memory } from '../insights/memory.ts';
 import { usage } from '../insights/usage.ts';
 import { usedMetrics } from './used-metrics.ts';

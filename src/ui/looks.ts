@@ -1,5 +1,5 @@
-import type { DatedFinding } from '../checks/finding.ts';
-import { affectsState, plural } from '../checks/finding.ts';
+import type { DatedFinding } from '../checks/framework/finding.ts';
+import { affectsState, plural } from '../checks/framework/finding.ts';
 import type { ClusterPart } from '../engine/cluster-part.ts';
 import type { Look } from '../verdict/incidents/states/looks.ts';
 import { isFine } from '../verdict/incidents/states/looks.ts';

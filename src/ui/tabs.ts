@@ -1,4 +1,4 @@
-import { affectsState, capitalized, type DatedFinding } from '../checks/finding.ts';
+import { affectsState, capitalized, type DatedFinding } from '../checks/framework/finding.ts';
 import { knownList } from '../model/known-list.ts';
 import { currentLinks } from '../model/network/links.ts';
 import { listUnprobed } from '../model/probes/probes.ts';

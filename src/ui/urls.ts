@@ -1,4 +1,4 @@
-import type { Finding } from '../checks/finding.ts';
+import type { Finding } from '../checks/framework/finding.ts';
 import type { ClusterPart } from '../engine/cluster-part.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { networkNames } from '../model/network/index-of-networks.ts';

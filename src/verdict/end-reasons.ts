@@ -1,5 +1,5 @@
-import type { CheckInput } from '../checks/check.ts';
-import { type DatedFinding, findingKey, isWorse, labelSetsOf, mutedUntilOf } from '../checks/finding.ts';
+import type { CheckInput } from '../checks/framework/check.ts';
+import { type DatedFinding, findingKey, isWorse, labelSetsOf, mutedUntilOf } from '../checks/framework/finding.ts';
 import { faultsByName } from '../checks/index.ts';
 import { groupBy } from '../engine/list-at.ts';
 import { hidesOtherFaults, isSeenWorking } from './incidents/states/seen-working.ts';

@@ -1,6 +1,6 @@
 import type { Logger } from 'pino';
-import type { CheckInput } from '../checks/check.ts';
-import type { DatedFinding, FindingId } from '../checks/finding.ts';
+import type { CheckInput } from '../checks/framework/check.ts';
+import type { DatedFinding, FindingId } from '../checks/framework/finding.ts';
 import { listSplitThings } from '../checks/hardware/servers.ts';
 import { findFaults } from '../checks/index.ts';
 import { type FactsView, factsView } from '../engine/insight.ts';

@@ -1,4 +1,4 @@
-import type { FindingId } from '../checks/finding.ts';
+import type { FindingId } from '../checks/framework/finding.ts';
 import type { ExpectationsConfig } from '../config/expectations.ts';
 import type { ThingMemory } from './expectations/memory.ts';
 

@@ -1,4 +1,4 @@
-import { listAlertSeries } from '../checks/alert-series.ts';
+import { listAlertSeries } from '../checks/framework/alert-series.ts';
 import type { TargetView } from '../engine/target.ts';
 import { listExposed, nextActiveAlerts } from './alerts/lifecycle.ts';
 import { nextResolvedAlerts } from './alerts/resolved.ts';

@@ -1,5 +1,5 @@
-import type { CheckInput } from '../checks/check.ts';
-import { type DatedFinding, isAbsence } from '../checks/finding.ts';
+import type { CheckInput } from '../checks/framework/check.ts';
+import { type DatedFinding, isAbsence } from '../checks/framework/finding.ts';
 import { faultsByName } from '../checks/index.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { viewCluster } from '../model/cluster-view.ts';

@@ -1,4 +1,4 @@
-import { createLimits } from '../checks/limits.ts';
+import { createLimits } from '../checks/framework/limits.ts';
 import { listClusterValues } from '../config/cluster-values.ts';
 import type { ExpectationsConfig } from '../config/expectations.ts';
 import { configuredInsights, settingsDigests } from '../config/load.ts';

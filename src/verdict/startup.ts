@@ -1,5 +1,5 @@
-import { needsEvidence } from '../checks/evidence.ts';
-import type { DatedFinding } from '../checks/finding.ts';
+import { needsEvidence } from '../checks/framework/evidence.ts';
+import type { DatedFinding } from '../checks/framework/finding.ts';
 import type { TargetView } from '../engine/target.ts';
 import { timing } from '../model/timing.ts';
 import { allFindingsOf, findingsOf, type PreviousVerdict, type Verdict } from './incidents/verdict.ts';

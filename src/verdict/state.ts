@@ -1,5 +1,5 @@
-import { type Counts, shiftCounts } from '../checks/counts.ts';
-import type { DatedFinding } from '../checks/finding.ts';
+import { type Counts, shiftCounts } from '../checks/framework/counts.ts';
+import type { DatedFinding } from '../checks/framework/finding.ts';
 import type { ActiveAlerts } from './alerts/lifecycle.ts';
 import type { ResolvedAlerts } from './alerts/resolved.ts';
 import { noHints, type RuleHints } from './alerts/rule-hints.ts';

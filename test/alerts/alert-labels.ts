@@ -1,4 +1,4 @@
-import { hasFindings, labelNamesOf } from '../../src/checks/alert-series.ts';
+import { hasFindings, labelNamesOf } from '../../src/checks/framework/alert-series.ts';
 import { faultsByName } from '../../src/checks/index.ts';
 import type { Catalogue } from '../support/catalogue.ts';
 import { labelsOf } from '../support/promql.ts';

@@ -1,4 +1,4 @@
-import type { DatedFinding } from '../../src/checks/finding.ts';
+import type { DatedFinding } from '../../src/checks/framework/finding.ts';
 import type { FaultName } from '../../src/engine/fault-names.ts';
 import type { RedundancyRow, ServiceRow } from '../../src/model/redundancy/services/rows.ts';
 import type { Thing, ThingKind } from '../../src/model/things.ts';

@@ -1,7 +1,7 @@
-import type { CheckInput, WatchedTarget } from '../../src/checks/check.ts';
-import type { Finding } from '../../src/checks/finding.ts';
+import type { CheckInput, WatchedTarget } from '../../src/checks/framework/check.ts';
+import type { Finding } from '../../src/checks/framework/finding.ts';
+import { defaultLimits } from '../../src/checks/framework/limits.ts';
 import { findFaults } from '../../src/checks/index.ts';
-import { defaultLimits } from '../../src/checks/limits.ts';
 import { toWatchedTarget } from '../../src/checks/watching/targets.ts';
 import type { Override } from '../../src/model/redundancy/services.ts';
 import { listServices } from '../../src/model/redundancy/services.ts';

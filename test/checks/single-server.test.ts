@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { withSeveralServers } from '../../src/checks/applies.ts';
+import { withSeveralServers } from '../../src/checks/framework/applies.ts';
 import { faults as definitions } from '../../src/checks/index.ts';
 import { renderPreflight } from '../../src/cli/preflight-text.ts';
 import { renderReport } from '../../src/cli/report.ts';

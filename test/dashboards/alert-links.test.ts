@@ -1,7 +1,7 @@
 import { parser } from '@prometheus-io/lezer-promql';
 import { expect, test } from 'vitest';
 import { FAULTS_TITLE } from '../../dashboards/src/kit/findings.ts';
-import { hasFindings } from '../../src/checks/alert-series.ts';
+import { hasFindings } from '../../src/checks/framework/alert-series.ts';
 import { faults } from '../../src/checks/index.ts';
 import { panelId } from '../../src/rules/panel-id.ts';
 import { labelsOfAlert } from '../alerts/alert-labels.ts';

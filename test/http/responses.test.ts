@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { DatedFinding } from '../../src/checks/finding.ts';
+import type { DatedFinding } from '../../src/checks/framework/finding.ts';
 import { toPreflightResponse } from '../../src/http/responses/preflight.ts';
 import { toVerdictResponse } from '../../src/http/responses/verdict.ts';
 import { thingOf } from '../../src/model/things.ts';

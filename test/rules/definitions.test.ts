@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { expressionsOf } from '../../src/checks/alert-inputs.ts';
-import { followsFindings, hasFindings } from '../../src/checks/alert-series.ts';
+import { expressionsOf } from '../../src/checks/framework/alert-inputs.ts';
+import { followsFindings, hasFindings } from '../../src/checks/framework/alert-series.ts';
 import { faults } from '../../src/checks/index.ts';
 import { renderRules } from '../../src/rules/render.ts';
 import { readShippedRules } from '../alerts/rule-files.ts';

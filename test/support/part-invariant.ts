@@ -1,5 +1,5 @@
 import { appendFileSync } from 'node:fs';
-import type { DatedFinding } from '../../src/checks/finding.ts';
+import type { DatedFinding } from '../../src/checks/framework/finding.ts';
 import { listDrives } from '../../src/model/hardware/drives/drives.ts';
 import { findingsOf, type Verdict } from '../../src/verdict/incidents/verdict.ts';
 import type { ObservedCluster } from '../insights/targets.ts';

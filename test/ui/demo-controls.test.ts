@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { hasFindings } from '../../src/checks/alert-series.ts';
+import { hasFindings } from '../../src/checks/framework/alert-series.ts';
 import { faults } from '../../src/checks/index.ts';
 import { judgedByPrometheus } from '../../src/demo/scenarios/index.ts';
 import { buildServer } from '../../src/http/server.ts';

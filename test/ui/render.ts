@@ -1,4 +1,4 @@
-import type { CheckInput } from '../../src/checks/check.ts';
+import type { CheckInput } from '../../src/checks/framework/check.ts';
 import type { FactsView } from '../../src/engine/insight.ts';
 import type { TargetView } from '../../src/engine/target.ts';
 import type { TargetFilter } from '../../src/engine/target-pool.ts';

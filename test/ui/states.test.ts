@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { storageLosses } from '../../src/model/redundancy/survival/storage.ts';
 import { viewOf } from '../insights/targets.ts';
-import { ceph, health, host, instance, lxd, names, osd, pool } from '../verdict/preflight/asking.ts';
+import { ceph, health, host, instance, lxd, names, osd, pool } from '../preflight/asking.ts';
 import { renderAt, rowsOf, textOf } from './render.ts';
 
 const statesIn = (html: string, table: string) => rowsOf(html, table).map(([, state]) => state);

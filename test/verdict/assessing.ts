@@ -1,5 +1,5 @@
 import pino, { type Logger } from 'pino';
-import { defaultLimits } from '../../src/checks/limits.ts';
+import { defaultLimits } from '../../src/checks/framework/limits.ts';
 import { expectationsConfig } from '../../src/config/expectations.ts';
 import type { TargetView } from '../../src/engine/target.ts';
 import { insights } from '../../src/insights/index.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { CheckInput } from '../../src/checks/check.ts';
+import type { CheckInput } from '../../src/checks/framework/check.ts';
 import { listServices } from '../../src/model/redundancy/services.ts';
 import { findingsOf, verdictOf } from '../checks/judging.ts';
 import { type ObservedCluster, viewOf } from '../insights/targets.ts';

@@ -5,8 +5,8 @@ import { findingsOf } from '../../src/verdict/incidents/verdict.ts';
 import { stateWord } from '../../src/verdict/text/headline.ts';
 import { inputOf, verdictOf } from '../checks/judging.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
+import { ask, ceph, health, host, instance, lxd, member, names, osd, pinned, pool } from '../preflight/asking.ts';
 import { start, viewsOf, watch } from './assessing.ts';
-import { ask, ceph, health, host, instance, lxd, member, names, osd, pinned, pool } from './preflight/asking.ts';
 import { router } from './small-cluster.ts';
 
 /** Reads every 15 s, beginning with a good read. */

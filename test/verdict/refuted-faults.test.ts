@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { findingsOf } from '../../src/verdict/incidents/verdict.ts';
+import { cluster, forward, INNER, PUBLIC, type Setup } from '../checks/probes/cluster.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 import { collectOnce } from '../sources/lxd/collect.ts';
 import { cluster as answers } from '../sources/lxd/fake-cluster.ts';
 import { watch } from './assessing.ts';
 import { guest, network } from './guests.ts';
-import { cluster, forward, INNER, PUBLIC, type Setup } from './probes/cluster.ts';
 import { instance, lxd } from './small-cluster.ts';
 
 const findingIn = (observed: ObservedCluster, name: string) =>

@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
-import { hasFindings } from '../../src/checks/alert-series.ts';
+import { hasFindings } from '../../src/checks/framework/alert-series.ts';
+import { createLimits } from '../../src/checks/framework/limits.ts';
 import { faults } from '../../src/checks/index.ts';
-import { createLimits } from '../../src/checks/limits.ts';
 import { limitsConfig } from '../../src/config/limits.ts';
 import { preparePreflight } from '../../src/preflight/preflight.ts';
 import { renderRules } from '../../src/rules/render.ts';
 import { allFindingsOf, findingsOf, type Verdict } from '../../src/verdict/incidents/verdict.ts';
 import type { LatestResult } from '../../src/verdict/records.ts';
 import { lacksPromql, readShipped } from '../alerts/shipped.ts';
+import { cluster } from '../checks/probes/cluster.ts';
 import { createFolder } from '../cli/configure/folder.ts';
 import { runCommand } from '../cli/run-command.ts';
 import { disk, host } from '../sources/node/hosts.ts';
 import { renderRecords, textOf } from '../ui/render.ts';
 import { start, watch } from './assessing.ts';
 import { guest } from './guests.ts';
-import { cluster } from './probes/cluster.ts';
 import { lxd } from './small-cluster.ts';
 
 const limitsWithout = (names: readonly string[]) =>

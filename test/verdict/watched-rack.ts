@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { stringify } from 'yaml';
 import { App } from '../../src/app.ts';
-import type { DatedFinding } from '../../src/checks/finding.ts';
+import type { DatedFinding } from '../../src/checks/framework/finding.ts';
 import { loadConfig } from '../../src/config/load.ts';
 import { startDemoRack } from '../../src/demo/index.ts';
 import { buildServer } from '../../src/http/server.ts';

@@ -1,5 +1,5 @@
 import { Gauge, Registry } from 'prom-client';
-import { faultsForPaths } from '../../dist/checks/path-faults.js';
+import { faultsForPaths } from '../../dist/checks/framework/path-faults.js';
 import { factsView } from '../../dist/engine/insight.js';
 import { expose } from '../../dist/engine/text/exposition.js';
 import { insights } from '../../dist/insights/index.js';

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, normalize, relative } from 'node:path';
 import { Marked, type Tokens } from 'marked';
-import type { MetricNames } from '../../src/checks/metric-names.ts';
+import type { MetricNames } from '../../src/checks/framework/metric-names.ts';
 import { readShippedAlerts } from '../../src/cli/alerts/shipped-alerts.ts';
 import { readShippedPanels } from '../../src/cli/alerts/shipped-panels.ts';
 import { sources } from '../../src/sources/index.ts';

@@ -1,6 +1,6 @@
-import type { FaultDefinition, RuleFileName } from '../../src/checks/definition.ts';
+import type { FaultDefinition, RuleFileName } from '../../src/checks/framework/definition.ts';
+import { defaultLimits } from '../../src/checks/framework/limits.ts';
 import { faults } from '../../src/checks/index.ts';
-import { defaultLimits } from '../../src/checks/limits.ts';
 import { readCondition, thresholdsOf } from '../../src/cli/alerts/conditions.ts';
 import { describeDelay } from '../../src/cli/alerts/delays.ts';
 

@@ -1,10 +1,10 @@
 import { thingOf } from '../../model/things.ts';
-import { withSeveralServers } from '../applies.ts';
-import { allOf, type Find } from '../check.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
-import { amountLimit } from '../limit.ts';
-import { held, heldAs, heldForeign, recorded } from '../recordings.ts';
-import { cluster, delay, promql, template } from '../template.ts';
+import { withSeveralServers } from '../framework/applies.ts';
+import { allOf, type Find } from '../framework/check.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
+import { amountLimit } from '../framework/limit.ts';
+import { held, heldAs, heldForeign, recorded } from '../framework/recordings.ts';
+import { cluster, delay, promql, template } from '../framework/template.ts';
 import { discreteState } from './sensors.ts';
 import { fanOrSupplyIds, findUnhealthyComponents, forEachServer, isWholeSystem } from './servers.ts';
 

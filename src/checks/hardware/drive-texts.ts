@@ -1,4 +1,4 @@
-import { cluster, type Template, template } from '../template.ts';
+import { cluster, type Template, template } from '../framework/template.ts';
 
 /* Messages look a drive up, because labels for its bay and OSD would restart the alert whenever a source is silent. */
 

@@ -13,12 +13,12 @@ import {
 } from '../../model/hardware/sensors/sensors.ts';
 import { currentNodeFacts } from '../../model/members/hosts.ts';
 import { membersByName } from '../../model/members/index-of-members.ts';
-import type { Applies } from '../applies.ts';
-import type { CheckContext, LacksInput } from '../check.ts';
-import { defineFault, findingsOfCheck } from '../definition.ts';
-import type { DelayRule } from '../delay-rules.ts';
-import type { DatedFinding, Fault, Finding } from '../finding.ts';
-import { template } from '../template.ts';
+import type { Applies } from '../framework/applies.ts';
+import type { CheckContext, LacksInput } from '../framework/check.ts';
+import { defineFault, findingsOfCheck } from '../framework/definition.ts';
+import type { DelayRule } from '../framework/delay-rules.ts';
+import type { DatedFinding, Fault, Finding } from '../framework/finding.ts';
+import { template } from '../framework/template.ts';
 
 /** Many CPUs touch their limit at the start of a heavy task, until the fan has sped up. */
 const DELAY_MS = 5 * MINUTE_MS;

@@ -1,4 +1,4 @@
-import { oneOf } from '../pattern.ts';
+import { oneOf } from '../framework/pattern.ts';
 
 /**
  * States of discrete sensors that indicate a fault when asserted (IPMI 2.0 tables 42-2 and 42-3). Power supplies,

@@ -1,11 +1,11 @@
 import { partOf, thingId, thingOf } from '../../model/things.ts';
 import { missingThing } from '../../model/things-of-facts.ts';
 import type { BmcFacts, FaultySensor } from '../../sources/bmc/facts.ts';
-import type { Find } from '../check.ts';
-import { defineFault, type FaultDefinition, findingsOfCheck } from '../definition.ts';
-import { enumerate, type Fault } from '../finding.ts';
-import { heldForeign } from '../recordings.ts';
-import { cluster, delay, promql, template } from '../template.ts';
+import type { Find } from '../framework/check.ts';
+import { defineFault, type FaultDefinition, findingsOfCheck } from '../framework/definition.ts';
+import { enumerate, type Fault } from '../framework/finding.ts';
+import { heldForeign } from '../framework/recordings.ts';
+import { cluster, delay, promql, template } from '../framework/template.ts';
 import { describeReading } from './sensor-reading.ts';
 import {
   faultStates,

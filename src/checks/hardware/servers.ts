@@ -4,8 +4,8 @@ import { listMissingDrives } from '../../model/inventories/drive-things.ts';
 import type { Thing } from '../../model/things.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { type BmcFacts, bmcFacts, type FaultySensor, isPartOf, isUnhealthy } from '../../sources/bmc/facts.ts';
-import type { CheckContext, Find, RequiredCollectors } from '../check.ts';
-import { type Fault, type Labels, severityItems } from '../finding.ts';
+import type { CheckContext, Find, RequiredCollectors } from '../framework/check.ts';
+import { type Fault, type Labels, severityItems } from '../framework/finding.ts';
 
 type Component = BmcFacts['components'][number];
 

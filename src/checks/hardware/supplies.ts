@@ -9,11 +9,11 @@ import {
 import { isInstalled, removedSupplies } from '../../model/redundancy/services/hardware.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { BmcFacts } from '../../sources/bmc/facts.ts';
-import type { Find } from '../check.ts';
-import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
-import { type Fault, severityItems } from '../finding.ts';
-import { fromHistory, heldForeign } from '../recordings.ts';
-import { cluster, promql, template } from '../template.ts';
+import type { Find } from '../framework/check.ts';
+import { defineFault, type FaultDefinition, findingsOfChecks } from '../framework/definition.ts';
+import { type Fault, severityItems } from '../framework/finding.ts';
+import { fromHistory, heldForeign } from '../framework/recordings.ts';
+import { cluster, promql, template } from '../framework/template.ts';
 import { forEachServer, needsBmc } from './servers.ts';
 
 type Supply = BmcFacts['powerSupplies'][number];

@@ -17,11 +17,11 @@ import { partOf, type Thing, thingId } from '../../model/things.ts';
 import { dnsThing } from '../../model/things-of-facts.ts';
 import { timing } from '../../model/timing.ts';
 import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
-import type { CheckContext, CheckInput } from '../check.ts';
-import { defineFault, type FaultDefinition, findingsOfCheck, mutedWithMember } from '../definition.ts';
-import { waitsAtMost } from '../delay-rules.ts';
-import type { Fault, Wait } from '../finding.ts';
-import { template } from '../template.ts';
+import type { CheckContext, CheckInput } from '../framework/check.ts';
+import { defineFault, type FaultDefinition, findingsOfCheck, mutedWithMember } from '../framework/definition.ts';
+import { waitsAtMost } from '../framework/delay-rules.ts';
+import type { Fault, Wait } from '../framework/finding.ts';
+import { template } from '../framework/template.ts';
 import { networkIds, ofSegmentOr, type PortFault, portThing, withSegmentFaults } from './port-faults.ts';
 
 type Family = (typeof families)[number];

@@ -1,8 +1,8 @@
 import { instancesByName } from '../../model/instances/index-of-instances.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
-import type { CheckInput } from '../check.ts';
-import { choosePattern, clientOf } from '../commands.ts';
-import type { Finding } from '../finding.ts';
+import type { CheckInput } from '../framework/check.ts';
+import { choosePattern, clientOf } from '../framework/commands.ts';
+import type { Finding } from '../framework/finding.ts';
 
 const instanceOf = ({ name }: Finding, { facts }: CheckInput) => instancesByName(facts).get(name);
 

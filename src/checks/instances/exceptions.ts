@@ -2,10 +2,10 @@ import { exceptionOf, isAllowedToStop, switchesOff } from '../../model/instances
 import { instanceName, instancesByName, knownInstances } from '../../model/instances/index-of-instances.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
-import { type Check, type CheckContext, runCheck } from '../check.ts';
-import type { FaultDefinition } from '../definition.ts';
-import { type Finding, findingKey } from '../finding.ts';
-import type { Limit, Limits } from '../template.ts';
+import { type Check, type CheckContext, runCheck } from '../framework/check.ts';
+import type { FaultDefinition } from '../framework/definition.ts';
+import { type Finding, findingKey } from '../framework/finding.ts';
+import type { Limit, Limits } from '../framework/template.ts';
 
 /** Undefined if the text is no value that `limits` would accept. */
 export function parseThreshold(text: string | undefined, { kind }: Limit): number | undefined {

@@ -11,12 +11,12 @@ import {
 } from '../../model/network/segments.ts';
 import { partOf, thingOf } from '../../model/things.ts';
 import { lxdFacts, type NetworkFacts } from '../../sources/lxd/facts.ts';
-import type { CheckContext } from '../check.ts';
-import { bothFrom, ifTwoSidesRepeat } from '../conflicts.ts';
-import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
-import { ifItLasts } from '../delay-rules.ts';
-import { enumerate, type Fault } from '../finding.ts';
-import { template } from '../template.ts';
+import type { CheckContext } from '../framework/check.ts';
+import { bothFrom, ifTwoSidesRepeat } from '../framework/conflicts.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../framework/definition.ts';
+import { ifItLasts } from '../framework/delay-rules.ts';
+import { enumerate, type Fault } from '../framework/finding.ts';
+import { template } from '../framework/template.ts';
 import { STATE_DELAY_SECONDS } from './addresses.ts';
 import { networkIds, ofSegmentOr, type PortFault, portThing, withSegmentFaults } from './port-faults.ts';
 

@@ -4,15 +4,15 @@ import { lacksAgent, machinesWithoutAgent } from '../../model/instances/machines
 import { currentList } from '../../model/known-list.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { lxdFacts, type MemoryFacts } from '../../sources/lxd/facts.ts';
-import type { MissingInput } from '../check.ts';
-import { type CheckInput, forEachTarget } from '../check.ts';
-import { type Counter, countsOf, totalOf } from '../counts.ts';
-import { defineFault, type FaultDefinition, inProject, projectOption, projectSuffix } from '../definition.ts';
-import { ifItLasts } from '../delay-rules.ts';
-import type { Fault, Finding } from '../finding.ts';
-import { ratioLimit } from '../limit.ts';
-import { untilCounted } from '../missing-input.ts';
-import { template } from '../template.ts';
+import type { MissingInput } from '../framework/check.ts';
+import { type CheckInput, forEachTarget } from '../framework/check.ts';
+import { type Counter, countsOf, totalOf } from '../framework/counts.ts';
+import { defineFault, type FaultDefinition, inProject, projectOption, projectSuffix } from '../framework/definition.ts';
+import { ifItLasts } from '../framework/delay-rules.ts';
+import type { Fault, Finding } from '../framework/finding.ts';
+import { ratioLimit } from '../framework/limit.ts';
+import { untilCounted } from '../framework/missing-input.ts';
+import { template } from '../framework/template.ts';
 import { isOfInstanceInUse, mayBeInUse } from './in-use.ts';
 
 const maxMemoryUsed = ratioLimit(0.97, 'Used memory of an instance without its page cache, as a ratio of its limit.');

@@ -1,8 +1,8 @@
 import { groupBy } from '../../engine/list-at.ts';
 import type { Port } from '../../model/network/segments.ts';
 import { thingId, thingOf } from '../../model/things.ts';
-import type { CheckContext } from '../check.ts';
-import { type DatedFinding, type Fault, memberSuffix, type Wait } from '../finding.ts';
+import type { CheckContext } from '../framework/check.ts';
+import { type DatedFinding, type Fault, memberSuffix, type Wait } from '../framework/finding.ts';
 
 export interface PortFault {
   readonly port: Port;

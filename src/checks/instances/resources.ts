@@ -10,12 +10,12 @@ import { oncePerView } from '../../model/once-per-view.ts';
 import { thingOf } from '../../model/things.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
-import { type CheckInput, forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition, inProject, projectOption, projectSuffix } from '../definition.ts';
-import { type Fault, type Labels, ofMember } from '../finding.ts';
-import { amountLimit, ratioLimit } from '../limit.ts';
-import { unreadIf } from '../missing-input.ts';
-import { template } from '../template.ts';
+import { type CheckInput, forEachTarget } from '../framework/check.ts';
+import { defineFault, type FaultDefinition, inProject, projectOption, projectSuffix } from '../framework/definition.ts';
+import { type Fault, type Labels, ofMember } from '../framework/finding.ts';
+import { amountLimit, ratioLimit } from '../framework/limit.ts';
+import { unreadIf } from '../framework/missing-input.ts';
+import { template } from '../framework/template.ts';
 
 const maxImageDays = amountLimit(45, 'Maximum time since the server last updated its images, in days.');
 

@@ -10,7 +10,7 @@ import {
 import { instancesWithoutDestination, isPinnedToMember } from '../../model/redundancy/survival/destinations.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
-import { withSeveralServers, withVirtualMachines } from '../applies.ts';
+import { withSeveralServers, withVirtualMachines } from '../framework/applies.ts';
 import {
   defineFault,
   type FaultDefinition,
@@ -19,11 +19,11 @@ import {
   projectOption,
   projectSuffix,
   type SelectFindings,
-} from '../definition.ts';
-import { afterAChange } from '../delay-rules.ts';
-import { isAbsence, ofMember } from '../finding.ts';
-import { fromHistory, heldAs, heldLxd } from '../recordings.ts';
-import { delay, promql, template } from '../template.ts';
+} from '../framework/definition.ts';
+import { afterAChange } from '../framework/delay-rules.ts';
+import { isAbsence, ofMember } from '../framework/finding.ts';
+import { fromHistory, heldAs, heldLxd } from '../framework/recordings.ts';
+import { delay, promql, template } from '../framework/template.ts';
 import { commandToMoveBack, commandToStart } from './commands.ts';
 import { findDownInstances, instanceFields, pluralStopHints, quoteLastFailure, whileItMayRestart } from './stopped.ts';
 import { instanceStopUnexplained } from './unexplained-stops.ts';

@@ -14,9 +14,9 @@ import { instanceThing, programThing } from '../../model/things-of-facts.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import { haproxyFacts } from '../../sources/haproxy/facts.ts';
 import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
-import type { CheckContext, WatchedTarget } from '../check.ts';
-import type { DelayRule } from '../delay-rules.ts';
-import { dependingOn, type Fault } from '../finding.ts';
+import type { CheckContext, WatchedTarget } from '../framework/check.ts';
+import type { DelayRule } from '../framework/delay-rules.ts';
+import { dependingOn, type Fault } from '../framework/finding.ts';
 import { findEarlierFaults } from '../members/earlier-faults.ts';
 import { networkIds } from './port-faults.ts';
 

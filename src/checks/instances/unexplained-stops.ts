@@ -1,10 +1,10 @@
 import { knownInstances } from '../../model/instances/index-of-instances.ts';
 import { timing } from '../../model/timing.ts';
-import type { CheckInput } from '../check.ts';
-import { defineFault, mutedWithMember } from '../definition.ts';
-import { ifItLasts } from '../delay-rules.ts';
-import type { Fault } from '../finding.ts';
-import { template } from '../template.ts';
+import type { CheckInput } from '../framework/check.ts';
+import { defineFault, mutedWithMember } from '../framework/definition.ts';
+import { ifItLasts } from '../framework/delay-rules.ts';
+import type { Fault } from '../framework/finding.ts';
+import { template } from '../framework/template.ts';
 import { commandToStart } from './commands.ts';
 import { instanceFields } from './stopped.ts';
 

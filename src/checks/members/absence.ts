@@ -2,14 +2,14 @@ import { viewCluster } from '../../model/cluster-view.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
-import { withSeveralServers } from '../applies.ts';
-import { allOf } from '../check.ts';
-import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../definition.ts';
-import { ifItLasts } from '../delay-rules.ts';
-import type { Finding } from '../finding.ts';
+import { withSeveralServers } from '../framework/applies.ts';
+import { allOf } from '../framework/check.ts';
+import { defineFault, type FaultDefinition, findingsOfChecks, mutedWithMember } from '../framework/definition.ts';
+import { ifItLasts } from '../framework/delay-rules.ts';
+import type { Finding } from '../framework/finding.ts';
+import { heldForeign } from '../framework/recordings.ts';
+import { cluster, delay, promql, template } from '../framework/template.ts';
 import { forEachServer, needsBmc } from '../hardware/servers.ts';
-import { heldForeign } from '../recordings.ts';
-import { cluster, delay, promql, template } from '../template.ts';
 import { findMemberFaults } from './worst-fault.ts';
 
 /** While one of these fires, its member is away. */

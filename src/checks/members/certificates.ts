@@ -7,12 +7,12 @@ import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
-import type { CheckInput } from '../check.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
-import { type Fault, plural } from '../finding.ts';
-import { amountLimit } from '../limit.ts';
-import { oneOf } from '../pattern.ts';
-import { template } from '../template.ts';
+import type { CheckInput } from '../framework/check.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
+import { type Fault, plural } from '../framework/finding.ts';
+import { amountLimit } from '../framework/limit.ts';
+import { oneOf } from '../framework/pattern.ts';
+import { template } from '../framework/template.ts';
 
 const minDaysLeft = amountLimit(30, 'Minimum remaining validity of a certificate, in days.');
 

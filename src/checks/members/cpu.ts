@@ -1,10 +1,10 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { currentNodeFacts, isStranger, nodesByMember } from '../../model/members/hosts.ts';
 import { thingOf } from '../../model/things.ts';
-import type { CheckContext } from '../check.ts';
-import { type Counter, idOfCount, totalOf } from '../counts.ts';
-import { defineFault } from '../definition.ts';
-import { template } from '../template.ts';
+import type { CheckContext } from '../framework/check.ts';
+import { type Counter, idOfCount, totalOf } from '../framework/counts.ts';
+import { defineFault } from '../framework/definition.ts';
+import { template } from '../framework/template.ts';
 
 const WINDOW_MINUTES = 30;
 const SATURATED_RATIO = 0.9;

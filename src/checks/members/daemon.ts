@@ -7,11 +7,11 @@ import { isSingleServer } from '../../model/members/cluster-size.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
-import { type CheckInput, forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
-import { memberSuffix, ofMember } from '../finding.ts';
-import { oneOf } from '../pattern.ts';
-import { delay, template } from '../template.ts';
+import { type CheckInput, forEachTarget } from '../framework/check.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance } from '../framework/definition.ts';
+import { memberSuffix, ofMember } from '../framework/finding.ts';
+import { oneOf } from '../framework/pattern.ts';
+import { delay, template } from '../framework/template.ts';
 import { findWrongClocks } from './hosts.ts';
 import { poolFields } from './pools.ts';
 

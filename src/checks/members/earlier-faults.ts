@@ -1,6 +1,6 @@
 import { timing } from '../../model/timing.ts';
-import type { CheckContext, CheckInput } from '../check.ts';
-import { type FindingId, findingKey } from '../finding.ts';
+import type { CheckContext, CheckInput } from '../framework/check.ts';
+import { type FindingId, findingKey } from '../framework/finding.ts';
 
 /** Returns a test of whether a thing was already out of service for a reason other than this server. */
 export function findEarlierFaults({ nowMs, previousFindings = [] }: Pick<CheckInput, 'nowMs' | 'previousFindings'>) {

@@ -5,14 +5,14 @@ import { type HostMemory, hostMemories, memoryNeeds, usesMemory } from '../../mo
 import { currentNodeFacts, hasNodeExporter } from '../../model/members/hosts.ts';
 import { thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
-import { withSeveralServers } from '../applies.ts';
-import type { CheckInput } from '../check.ts';
-import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
-import { enumerate, type Fault } from '../finding.ts';
-import { amountLimit, ratioLimit } from '../limit.ts';
-import { unreadIf } from '../missing-input.ts';
-import { heldAs, lxdOrIncus } from '../recordings.ts';
-import { cluster, delay, promql, template } from '../template.ts';
+import { withSeveralServers } from '../framework/applies.ts';
+import type { CheckInput } from '../framework/check.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../framework/definition.ts';
+import { enumerate, type Fault } from '../framework/finding.ts';
+import { amountLimit, ratioLimit } from '../framework/limit.ts';
+import { unreadIf } from '../framework/missing-input.ts';
+import { heldAs, lxdOrIncus } from '../framework/recordings.ts';
+import { cluster, delay, promql, template } from '../framework/template.ts';
 
 const maxMemoryUsed = ratioLimit(0.95, 'Used memory of a host without caches, as a ratio.');
 

@@ -1,12 +1,12 @@
 import { answeringNodes, arrayThing, zpoolThing } from '../../model/members/hosts.ts';
 import type { NodeFacts } from '../../sources/node/facts.ts';
-import { withZfs } from '../applies.ts';
-import type { Find } from '../check.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
-import type { Fault } from '../finding.ts';
-import { amountLimit } from '../limit.ts';
-import { heldPerInstance } from '../recordings.ts';
-import { delay, promql, template } from '../template.ts';
+import { withZfs } from '../framework/applies.ts';
+import type { Find } from '../framework/check.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
+import type { Fault } from '../framework/finding.ts';
+import { amountLimit } from '../framework/limit.ts';
+import { heldPerInstance } from '../framework/recordings.ts';
+import { delay, promql, template } from '../framework/template.ts';
 import { hostCpuSaturated } from './cpu.ts';
 
 const forEachHost =

@@ -2,14 +2,14 @@ import { HOUR_MS, MINUTE_MS } from '../../engine/units.ts';
 import { instanceName, knownInstances } from '../../model/instances/index-of-instances.ts';
 import { thingOf } from '../../model/things.ts';
 import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
-import { servedBy } from '../affected-instances.ts';
-import { type CheckInput, forEachTarget } from '../check.ts';
-import { choosePattern } from '../commands.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
-import { enumerate, type Fault, memberSuffix, ofMember } from '../finding.ts';
-import { amountLimit } from '../limit.ts';
-import { oneOf } from '../pattern.ts';
-import { template } from '../template.ts';
+import { servedBy } from '../framework/affected-instances.ts';
+import { type CheckInput, forEachTarget } from '../framework/check.ts';
+import { choosePattern } from '../framework/commands.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
+import { enumerate, type Fault, memberSuffix, ofMember } from '../framework/finding.ts';
+import { amountLimit } from '../framework/limit.ts';
+import { oneOf } from '../framework/pattern.ts';
+import { template } from '../framework/template.ts';
 
 const maxOperationHours = amountLimit(
   6,

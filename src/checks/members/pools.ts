@@ -5,13 +5,13 @@ import { type PoolUse, withReserve } from '../../model/storage/storage-pools.ts'
 import { thingId, thingOf } from '../../model/things.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { driverOf, type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
-import { type FindOnTarget, forEachTarget } from '../check.ts';
-import { choosePattern } from '../commands.ts';
-import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
-import { afterAChange } from '../delay-rules.ts';
-import { dependingOn, type Fault, ofMember } from '../finding.ts';
-import { ratioLimit } from '../limit.ts';
-import { delay, type Limit, type Limits, template } from '../template.ts';
+import { type FindOnTarget, forEachTarget } from '../framework/check.ts';
+import { choosePattern } from '../framework/commands.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../framework/definition.ts';
+import { afterAChange } from '../framework/delay-rules.ts';
+import { dependingOn, type Fault, ofMember } from '../framework/finding.ts';
+import { ratioLimit } from '../framework/limit.ts';
+import { delay, type Limit, type Limits, template } from '../framework/template.ts';
 
 /** The fields of a fault that identify a storage pool. Shared pools have no member. */
 export const poolFields = ({ member, name }: { readonly name: string; readonly member?: string }) => ({

@@ -9,12 +9,12 @@ import {
   sharesSpace,
 } from '../../model/members/hosts.ts';
 import { type FilesystemFacts, type NodeFacts, nodeFacts, WRITABLE_DISK } from '../../sources/node/facts.ts';
-import type { CheckInput, Find } from '../check.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
-import type { Fault } from '../finding.ts';
-import { ratioLimit } from '../limit.ts';
-import { heldPerInstance } from '../recordings.ts';
-import { promql, template } from '../template.ts';
+import type { CheckInput, Find } from '../framework/check.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
+import type { Fault } from '../framework/finding.ts';
+import { ratioLimit } from '../framework/limit.ts';
+import { heldPerInstance } from '../framework/recordings.ts';
+import { promql, template } from '../framework/template.ts';
 
 /** Completes a sentence about a system disk that is or was writable. Undefined without a fault. */
 type Describe = (disk: FilesystemFacts, input: CheckInput) => string | undefined;

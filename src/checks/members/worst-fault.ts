@@ -8,8 +8,8 @@ import { reportedPhase } from '../../model/members/maintenance.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { MemberFacts } from '../../sources/lxd/facts.ts';
-import type { Find } from '../check.ts';
-import type { Fault } from '../finding.ts';
+import type { Find } from '../framework/check.ts';
+import type { Fault } from '../framework/finding.ts';
 import { adviseOnMember } from '../watching/stopped-daemons.ts';
 import { describeTlsError } from '../watching/unreachable.ts';
 

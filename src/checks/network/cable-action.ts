@@ -1,4 +1,4 @@
-import { actionWithHint, type Fault } from '../finding.ts';
+import { actionWithHint, type Fault } from '../framework/finding.ts';
 
 export const cableAction = (cables: readonly string[]): Pick<Fault, 'action' | 'hint'> =>
   cables.length === 0

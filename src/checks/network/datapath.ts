@@ -1,12 +1,12 @@
 import { thingOf } from '../../model/things.ts';
 import { ovnFacts, type VswitchFacts } from '../../sources/ovn/facts.ts';
-import { forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
-import { ifItRepeats } from '../delay-rules.ts';
-import { ofMember } from '../finding.ts';
-import { countLimit, ratioLimit } from '../limit.ts';
-import { heldAs, heldPerInstance } from '../recordings.ts';
-import { delay, promql, template } from '../template.ts';
+import { forEachTarget } from '../framework/check.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../framework/definition.ts';
+import { ifItRepeats } from '../framework/delay-rules.ts';
+import { ofMember } from '../framework/finding.ts';
+import { countLimit, ratioLimit } from '../framework/limit.ts';
+import { heldAs, heldPerInstance } from '../framework/recordings.ts';
+import { delay, promql, template } from '../framework/template.ts';
 
 export const noVswitch: VswitchFacts = { member: '', failedInterfaces: [], uplinks: [] };
 

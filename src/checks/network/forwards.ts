@@ -5,14 +5,14 @@ import { doubtAbout, formerHolders, listListeners } from '../../model/network/li
 import { listProbes } from '../../model/probes/probes.ts';
 import { mappingsOf } from '../../model/probes/published.ts';
 import { thingId } from '../../model/things.ts';
-import type { CheckContext } from '../check.ts';
-import type { FaultDefinition } from '../definition.ts';
-import { defineFault } from '../definition.ts';
-import { ifItLasts } from '../delay-rules.ts';
-import type { Fault } from '../finding.ts';
-import { enumerate, memberSuffix } from '../finding.ts';
+import type { CheckContext } from '../framework/check.ts';
+import type { FaultDefinition } from '../framework/definition.ts';
+import { defineFault } from '../framework/definition.ts';
+import { ifItLasts } from '../framework/delay-rules.ts';
+import type { Fault } from '../framework/finding.ts';
+import { enumerate, memberSuffix } from '../framework/finding.ts';
+import { template } from '../framework/template.ts';
 import { STATE_DELAY_SECONDS } from '../instances/addresses.ts';
-import { template } from '../template.ts';
 
 const forwardTargetMissing = defineFault({
   name: 'ForwardTargetMissing',

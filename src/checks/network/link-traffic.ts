@@ -1,7 +1,7 @@
-import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
-import { ratioLimit } from '../limit.ts';
-import { heldAs, lxdOrIncus, recorded } from '../recordings.ts';
-import { cluster, delay, promql, template } from '../template.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance } from '../framework/definition.ts';
+import { ratioLimit } from '../framework/limit.ts';
+import { heldAs, lxdOrIncus, recorded } from '../framework/recordings.ts';
+import { cluster, delay, promql, template } from '../framework/template.ts';
 
 const maxUtilization = ratioLimit(0.8, 'Traffic of a link, as a ratio of its speed.');
 

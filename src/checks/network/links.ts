@@ -9,18 +9,18 @@ import { oncePerView } from '../../model/once-per-view.ts';
 import { thingId } from '../../model/things.ts';
 import { linkThing } from '../../model/things-of-facts.ts';
 import { type LinkFacts, lxdFacts } from '../../sources/lxd/facts.ts';
-import { withSeveralServers } from '../applies.ts';
-import { type Find, forEachTarget } from '../check.ts';
+import { withSeveralServers } from '../framework/applies.ts';
+import { type Find, forEachTarget } from '../framework/check.ts';
 import {
   defineFault,
   type FaultDefinition,
   findingsOfChecks,
   mutedInMaintenance,
   mutedWithMember,
-} from '../definition.ts';
-import { afterAChange } from '../delay-rules.ts';
-import type { Fault } from '../finding.ts';
-import { delay, template } from '../template.ts';
+} from '../framework/definition.ts';
+import { afterAChange } from '../framework/delay-rules.ts';
+import type { Fault } from '../framework/finding.ts';
+import { delay, template } from '../framework/template.ts';
 import { cableAction } from './cable-action.ts';
 
 const linksByMember = oncePerView((facts) => groupBy(linksAndBonds(facts), ({ member }) => member));

@@ -5,7 +5,7 @@ import { networkTitle } from '../../model/network/index-of-networks.ts';
 import { thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
-import { allOf, type CheckInput, forEachTarget } from '../check.ts';
+import { allOf, type CheckInput, forEachTarget } from '../framework/check.ts';
 import {
   defineFault,
   type FaultDefinition,
@@ -14,11 +14,11 @@ import {
   networkName,
   projectOption,
   projectSuffix,
-} from '../definition.ts';
-import { afterAChange } from '../delay-rules.ts';
-import { type Fault, ofMember } from '../finding.ts';
-import { ratioLimit } from '../limit.ts';
-import { delay, template } from '../template.ts';
+} from '../framework/definition.ts';
+import { afterAChange } from '../framework/delay-rules.ts';
+import { type Fault, ofMember } from '../framework/finding.ts';
+import { ratioLimit } from '../framework/limit.ts';
+import { delay, template } from '../framework/template.ts';
 
 /** The server only reports why a network failed to start in a warning. */
 function describeFailure(

@@ -2,17 +2,17 @@ import { listDatabases, unconfiguredMembers } from '../../model/network/ovn-vote
 import { createMemberLookup } from '../../model/redundancy/survival/server-members.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { type DatabaseServerFacts, type OvnFacts, ovnFacts } from '../../sources/ovn/facts.ts';
-import { type CheckInput, forEachTarget, type TargetInput } from '../check.ts';
+import { type CheckInput, forEachTarget, type TargetInput } from '../framework/check.ts';
 import {
   defineFault,
   type FaultDefinition,
   mutedInMaintenance,
   mutedWithMember,
   type SelectFindings,
-} from '../definition.ts';
-import { ifItRepeats } from '../delay-rules.ts';
-import { type Fault, ofMember } from '../finding.ts';
-import { delay, template } from '../template.ts';
+} from '../framework/definition.ts';
+import { ifItRepeats } from '../framework/delay-rules.ts';
+import { type Fault, ofMember } from '../framework/finding.ts';
+import { delay, template } from '../framework/template.ts';
 
 /** If no server answers, the only finding is OvnSilent. It then stands for each of them. */
 export const silentServers: SelectFindings = (findings, { facts }) => {

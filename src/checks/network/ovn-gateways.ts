@@ -3,14 +3,20 @@ import { networkTitle } from '../../model/network/index-of-networks.ts';
 import { uplinkOf } from '../../model/network/uplinks.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { networkOfExternalPort, ovnFacts } from '../../sources/ovn/facts.ts';
-import { withSeveralServers } from '../applies.ts';
-import { forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition, mutedInMaintenance, mutedWithMember, networkName } from '../definition.ts';
-import { afterAChange } from '../delay-rules.ts';
-import { affectedNetwork, enumerate, type Fault } from '../finding.ts';
-import { amountLimit, inWords } from '../limit.ts';
-import { held, heldAs } from '../recordings.ts';
-import { cluster, delay, promql, template } from '../template.ts';
+import { withSeveralServers } from '../framework/applies.ts';
+import { forEachTarget } from '../framework/check.ts';
+import {
+  defineFault,
+  type FaultDefinition,
+  mutedInMaintenance,
+  mutedWithMember,
+  networkName,
+} from '../framework/definition.ts';
+import { afterAChange } from '../framework/delay-rules.ts';
+import { affectedNetwork, enumerate, type Fault } from '../framework/finding.ts';
+import { amountLimit, inWords } from '../framework/limit.ts';
+import { held, heldAs } from '../framework/recordings.ts';
+import { cluster, delay, promql, template } from '../framework/template.ts';
 
 const ovnGatewayUnbound = defineFault({
   name: 'OvnGatewayUnbound',

@@ -1,14 +1,14 @@
 import { thingId, thingOf } from '../../model/things.ts';
 import { MAX_CHANGE_DELAY_MS, type OvnFacts, ovnFacts } from '../../sources/ovn/facts.ts';
-import { type CheckInput, forEachTarget } from '../check.ts';
-import { type Counter, countsOf } from '../counts.ts';
-import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
-import { ifItRepeats } from '../delay-rules.ts';
-import type { Fault } from '../finding.ts';
-import { flappingCheck } from '../flapping.ts';
-import { amountLimit } from '../limit.ts';
-import { untilWatched } from '../missing-input.ts';
-import { delay, template } from '../template.ts';
+import { type CheckInput, forEachTarget } from '../framework/check.ts';
+import { type Counter, countsOf } from '../framework/counts.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../framework/definition.ts';
+import { ifItRepeats } from '../framework/delay-rules.ts';
+import type { Fault } from '../framework/finding.ts';
+import { flappingCheck } from '../framework/flapping.ts';
+import { amountLimit } from '../framework/limit.ts';
+import { untilWatched } from '../framework/missing-input.ts';
+import { delay, template } from '../framework/template.ts';
 import { listServersWithoutQuorum } from './ovn-databases.ts';
 
 /** In a busy network, ovn-northd is always behind. It is only stuck if it stays at the same configuration. */

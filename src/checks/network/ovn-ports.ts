@@ -7,13 +7,13 @@ import { thingId, thingOf } from '../../model/things.ts';
 import { missingThing } from '../../model/things-of-facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { type OvnFacts, ovnFacts, type PortFacts } from '../../sources/ovn/facts.ts';
-import { type CheckInput, forEachTarget } from '../check.ts';
-import { ifTwoSidesRepeat } from '../conflicts.ts';
-import { defineFault, type FaultDefinition, mutedWithMember, projectSuffix } from '../definition.ts';
-import { afterAChange, ifItLasts } from '../delay-rules.ts';
-import type { Fault } from '../finding.ts';
+import { type CheckInput, forEachTarget } from '../framework/check.ts';
+import { ifTwoSidesRepeat } from '../framework/conflicts.ts';
+import { defineFault, type FaultDefinition, mutedWithMember, projectSuffix } from '../framework/definition.ts';
+import { afterAChange, ifItLasts } from '../framework/delay-rules.ts';
+import type { Fault } from '../framework/finding.ts';
+import { delay, template } from '../framework/template.ts';
 import { dependenciesOf } from '../services/programs.ts';
-import { delay, template } from '../template.ts';
 
 const ovnPortMisplaced = defineFault({
   name: 'OvnPortMisplaced',

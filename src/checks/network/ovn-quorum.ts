@@ -1,13 +1,13 @@
 import { currentList } from '../../model/known-list.ts';
 import { thingOf } from '../../model/things.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
-import { forEachTarget } from '../check.ts';
-import { bothFrom, ifTwoSidesRepeat } from '../conflicts.ts';
-import { defineFault, type FaultDefinition, type SelectFindings } from '../definition.ts';
-import { enumerate, type Labels } from '../finding.ts';
-import { releasedConstant } from '../limit.ts';
+import { forEachTarget } from '../framework/check.ts';
+import { bothFrom, ifTwoSidesRepeat } from '../framework/conflicts.ts';
+import { defineFault, type FaultDefinition, type SelectFindings } from '../framework/definition.ts';
+import { enumerate, type Labels } from '../framework/finding.ts';
+import { releasedConstant } from '../framework/limit.ts';
+import { delay, template } from '../framework/template.ts';
 import { belowMinimum } from '../redundancy/missing-units.ts';
-import { delay, template } from '../template.ts';
 import { listServersWithoutQuorum, silentServers } from './ovn-databases.ts';
 
 const databaseNames: Labels = { ovn_nb: 'northbound', ovn_sb: 'southbound' };

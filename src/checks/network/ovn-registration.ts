@@ -2,7 +2,7 @@ import type { FactsView } from '../../engine/insight.ts';
 import { currentList } from '../../model/known-list.ts';
 import { currentVswitches } from '../../model/network/uplinks.ts';
 import { ovnFacts, type VswitchFacts } from '../../sources/ovn/facts.ts';
-import type { Fault } from '../finding.ts';
+import type { Fault } from '../framework/finding.ts';
 
 /**
  * The southbound database allows each tunnel address once. After a reinstallation, the old chassis still has it, so

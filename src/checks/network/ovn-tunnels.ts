@@ -5,14 +5,14 @@ import { meshLinks } from '../../model/network/mesh-links.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { linkThing } from '../../model/things-of-facts.ts';
 import { ovnFacts, type TunnelFacts } from '../../sources/ovn/facts.ts';
-import { withSeveralServers } from '../applies.ts';
-import { type CheckInput, type Find, forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition, findingsOfChecks } from '../definition.ts';
-import { afterAChange } from '../delay-rules.ts';
-import { actionWithHint, enumerate, type Fault } from '../finding.ts';
-import { flappingCheck } from '../flapping.ts';
-import { amountLimit } from '../limit.ts';
-import { delay, template } from '../template.ts';
+import { withSeveralServers } from '../framework/applies.ts';
+import { type CheckInput, type Find, forEachTarget } from '../framework/check.ts';
+import { defineFault, type FaultDefinition, findingsOfChecks } from '../framework/definition.ts';
+import { afterAChange } from '../framework/delay-rules.ts';
+import { actionWithHint, enumerate, type Fault } from '../framework/finding.ts';
+import { flappingCheck } from '../framework/flapping.ts';
+import { amountLimit } from '../framework/limit.ts';
+import { delay, template } from '../framework/template.ts';
 
 const meshLinksBetween = (facts: CheckInput['facts'], member: string, peer: string): readonly string[] =>
   meshLinks(facts).flatMap((link) => (link.member === member && link.peerMember === peer ? [linkThing(link).id] : []));

@@ -3,7 +3,7 @@ import { STACK_MEMBER } from '../../model/inventories/switch-things.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
 import { thingId } from '../../model/things.ts';
 import { switchFacts } from '../../sources/switch/facts.ts';
-import type { Fault } from '../finding.ts';
+import type { Fault } from '../framework/finding.ts';
 
 /** The id of the thing under which ExpectedMissing reports this switch of a stack. */
 export const absenceFromStack = (target: string, unit: string | undefined): readonly string[] =>

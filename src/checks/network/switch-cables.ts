@@ -1,12 +1,12 @@
 import { type Cable, findCables } from '../../model/network/cables.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { switchFacts } from '../../sources/switch/facts.ts';
-import { ifTwoSidesRepeat, type Side } from '../conflicts.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
-import type { Fault } from '../finding.ts';
-import { type Finding, labelSetsOf } from '../finding.ts';
-import { held } from '../recordings.ts';
-import { cluster, promql, template } from '../template.ts';
+import { ifTwoSidesRepeat, type Side } from '../framework/conflicts.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
+import type { Fault } from '../framework/finding.ts';
+import { type Finding, labelSetsOf } from '../framework/finding.ts';
+import { held } from '../framework/recordings.ts';
+import { cluster, promql, template } from '../framework/template.ts';
 import { identifyPort } from './switch-ports.ts';
 
 /** When a server dies or boots, one end of its cable is read before the other. */

@@ -3,11 +3,11 @@ import { STACK_MEMBER } from '../../model/inventories/switch-things.ts';
 import { thingOf } from '../../model/things.ts';
 import { switchComponentThing } from '../../model/things-of-facts.ts';
 import { type SwitchComponentFacts, switchFacts } from '../../sources/switch/facts.ts';
-import { type CheckInput, type Find, forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
-import { type Fault, type Labels, severityItems } from '../finding.ts';
-import { releasedConstant } from '../limit.ts';
-import { template } from '../template.ts';
+import { type CheckInput, type Find, forEachTarget } from '../framework/check.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
+import { type Fault, type Labels, severityItems } from '../framework/finding.ts';
+import { releasedConstant } from '../framework/limit.ts';
+import { template } from '../framework/template.ts';
 import { absenceFromStack } from './stacks.ts';
 
 const normalSupply = releasedConstant(1);

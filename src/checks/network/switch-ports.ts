@@ -6,12 +6,12 @@ import { linkedPorts } from '../../model/redundancy/services/switches.ts';
 import { thingId } from '../../model/things.ts';
 import { linkThing, portThing } from '../../model/things-of-facts.ts';
 import { switchFacts } from '../../sources/switch/facts.ts';
-import { forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition, findingsOfChecks, mutedInMaintenance } from '../definition.ts';
-import type { Fault } from '../finding.ts';
-import { countLimit, inWords } from '../limit.ts';
-import { heldAs } from '../recordings.ts';
-import { promql, template } from '../template.ts';
+import { forEachTarget } from '../framework/check.ts';
+import { defineFault, type FaultDefinition, findingsOfChecks, mutedInMaintenance } from '../framework/definition.ts';
+import type { Fault } from '../framework/finding.ts';
+import { countLimit, inWords } from '../framework/limit.ts';
+import { heldAs } from '../framework/recordings.ts';
+import { promql, template } from '../framework/template.ts';
 import { cableAction } from './cable-action.ts';
 import { absenceFromStack } from './stacks.ts';
 

@@ -1,9 +1,9 @@
 import { linkedPorts } from '../../model/redundancy/services/switches.ts';
 import { type SwitchFacts, switchFacts, type TransceiverFacts } from '../../sources/switch/facts.ts';
-import { type Find, forEachTarget, type TargetInput } from '../check.ts';
-import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
-import type { Fault } from '../finding.ts';
-import { template } from '../template.ts';
+import { type Find, forEachTarget, type TargetInput } from '../framework/check.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../framework/definition.ts';
+import type { Fault } from '../framework/finding.ts';
+import { template } from '../framework/template.ts';
 import { cablesByPort, identifyPort } from './switch-ports.ts';
 
 /** A switch port with a fibre, and the device at the other end. */

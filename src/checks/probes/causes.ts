@@ -23,10 +23,10 @@ import { type Thing, thingOf } from '../../model/things.ts';
 import { dnsThing, instanceThing, programThing } from '../../model/things-of-facts.ts';
 import { timing } from '../../model/timing.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
-import type { CheckContext } from '../check.ts';
-import { asConfirmed } from '../confirmation.ts';
-import { type DatedFinding, type Finding, findingKey, indexByThing, rankOf } from '../finding.ts';
-import { faultsForPaths, faultsOfCuts } from '../path-faults.ts';
+import type { CheckContext } from '../framework/check.ts';
+import { asConfirmed } from '../framework/confirmation.ts';
+import { type DatedFinding, type Finding, findingKey, indexByThing, rankOf } from '../framework/finding.ts';
+import { faultsForPaths, faultsOfCuts } from '../framework/path-faults.ts';
 
 /** The findings of the other checks, as if they were confirmed. */
 interface Evidence {

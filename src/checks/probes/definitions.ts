@@ -1,8 +1,8 @@
 import { LOSS_ROUNDS, probesFacts } from '../../sources/probes/facts.ts';
-import type { FaultDefinition } from '../definition.ts';
-import { defineFault, mutedInMaintenance } from '../definition.ts';
-import { ifItRepeats } from '../delay-rules.ts';
-import { cluster, delay, template } from '../template.ts';
+import type { FaultDefinition } from '../framework/definition.ts';
+import { defineFault, mutedInMaintenance } from '../framework/definition.ts';
+import { ifItRepeats } from '../framework/delay-rules.ts';
+import { cluster, delay, template } from '../framework/template.ts';
 import { findCutOffProbes, findProbeFaults, inALaterRound, lacksProbe, maxLosses } from './faults.ts';
 import { internetUnreachable } from './internet.ts';
 

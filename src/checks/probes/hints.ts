@@ -3,7 +3,7 @@ import { MINUTE_MS } from '../../engine/units.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { instanceName, knownInstances } from '../../model/instances/index-of-instances.ts';
 import type { PlacedProbe } from '../../model/probes/probes.ts';
-import { enumerate } from '../finding.ts';
+import { enumerate } from '../framework/finding.ts';
 
 /* What rackwatch can say about probes that fail together without a known cause. None of it names a cause. */
 

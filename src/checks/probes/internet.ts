@@ -10,13 +10,13 @@ import { dnsThing } from '../../model/things-of-facts.ts';
 import { timing } from '../../model/timing.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import type { InternetResult } from '../../sources/probes/facts.ts';
-import type { CheckContext, CheckInput, LacksInput } from '../check.ts';
-import { asConfirmed } from '../confirmation.ts';
-import { defineFault } from '../definition.ts';
-import type { DelayRule } from '../delay-rules.ts';
-import { enumerate, type Fault, indexByThing } from '../finding.ts';
-import { faultsForPaths, faultsOfCuts } from '../path-faults.ts';
-import { template } from '../template.ts';
+import type { CheckContext, CheckInput, LacksInput } from '../framework/check.ts';
+import { asConfirmed } from '../framework/confirmation.ts';
+import { defineFault } from '../framework/definition.ts';
+import type { DelayRule } from '../framework/delay-rules.ts';
+import { enumerate, type Fault, indexByThing } from '../framework/finding.ts';
+import { faultsForPaths, faultsOfCuts } from '../framework/path-faults.ts';
+import { template } from '../framework/template.ts';
 
 const ROUNDS = 3;
 

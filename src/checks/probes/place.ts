@@ -16,9 +16,9 @@ import type { PathFaults } from '../../model/network/paths/path.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
 import { listProbes, type PlacedProbe } from '../../model/probes/probes.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
-import type { CheckContext } from '../check.ts';
-import { enumerate } from '../finding.ts';
-import { faultsForPaths } from '../path-faults.ts';
+import type { CheckContext } from '../framework/check.ts';
+import { enumerate } from '../framework/finding.ts';
+import { faultsForPaths } from '../framework/path-faults.ts';
 
 /** A part of the cluster that a probe crosses. */
 interface Place {

@@ -1,7 +1,7 @@
 import { instanceName } from '../../model/instances/index-of-instances.ts';
 import { listProbes, type PlacedProbe, type ProbeInput } from '../../model/probes/probes.ts';
 import { canonicalAddress } from '../../model/routing/prefix.ts';
-import { enumerate } from '../finding.ts';
+import { enumerate } from '../framework/finding.ts';
 
 /** An address alone does not tell which service it is. The name of a site does, and its proxies would not. */
 export function probeTitle({ host, instances, name }: PlacedProbe): string {

@@ -4,12 +4,12 @@ import { thingOf } from '../../model/things.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { type OvnFacts, ovnFacts } from '../../sources/ovn/facts.ts';
-import { type Counter, countsOf, totalOf } from '../counts.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
-import { flappingCheck } from '../flapping.ts';
-import { amountLimit, countLimit } from '../limit.ts';
-import { untilCounted } from '../missing-input.ts';
-import { template } from '../template.ts';
+import { type Counter, countsOf, totalOf } from '../framework/counts.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
+import { flappingCheck } from '../framework/flapping.ts';
+import { amountLimit, countLimit } from '../framework/limit.ts';
+import { untilCounted } from '../framework/missing-input.ts';
+import { template } from '../framework/template.ts';
 
 /** An OVN server hands over its leadership before it compacts its log, at most every ten minutes. */
 const maxElections = countLimit(

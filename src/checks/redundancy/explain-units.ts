@@ -1,7 +1,7 @@
 import type { Service } from '../../model/redundancy/services/service.ts';
 import { thingsOfHost } from '../../model/redundancy/survival/hosts.ts';
 import type { Thing, ThingKind } from '../../model/things.ts';
-import type { Finding } from '../finding.ts';
+import type { Finding } from '../framework/finding.ts';
 
 /** With a known fault, these still work unless their finding has `isOutOfService`. */
 const kindsThatKeepWorking: readonly ThingKind[] = ['server', 'instance', 'osd'];

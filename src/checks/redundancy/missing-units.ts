@@ -5,12 +5,12 @@ import { toleratedFailures } from '../../model/redundancy/services/rows.ts';
 import type { Component } from '../../model/redundancy/services/service.ts';
 import { allAddressesOf } from '../../model/routing/prefix.ts';
 import { partOf, thingOf } from '../../model/things.ts';
-import type { CheckInput, Find } from '../check.ts';
-import type { SelectFindings } from '../definition.ts';
-import { withLabels } from '../definition.ts';
-import type { NamedFault } from '../finding.ts';
-import { enumerate, type Fault, type Finding, indexByThing, type Labels, memberSuffix } from '../finding.ts';
-import { oneOf } from '../pattern.ts';
+import type { CheckInput, Find } from '../framework/check.ts';
+import type { SelectFindings } from '../framework/definition.ts';
+import { withLabels } from '../framework/definition.ts';
+import type { NamedFault } from '../framework/finding.ts';
+import { enumerate, type Fault, type Finding, indexByThing, type Labels, memberSuffix } from '../framework/finding.ts';
+import { oneOf } from '../framework/pattern.ts';
 import { explainMissingUnits } from './explain-units.ts';
 
 /** Components that each server has for itself. */

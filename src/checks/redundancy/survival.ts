@@ -1,15 +1,15 @@
-import { withSeveralServers } from '../applies.ts';
+import { withSeveralServers } from '../framework/applies.ts';
 import {
   defineFault,
   type FaultDefinition,
   findingsOfChecks,
   mutedInMaintenance,
   type SelectFindings,
-} from '../definition.ts';
-import { indexByThing } from '../finding.ts';
-import { ratioLimit } from '../limit.ts';
-import { fromHistory, held, heldAs } from '../recordings.ts';
-import { cluster, promql, template } from '../template.ts';
+} from '../framework/definition.ts';
+import { indexByThing } from '../framework/finding.ts';
+import { ratioLimit } from '../framework/limit.ts';
+import { fromHistory, held, heldAs } from '../framework/recordings.ts';
+import { cluster, promql, template } from '../framework/template.ts';
 import { explainMissingUnits } from './explain-units.ts';
 
 const minSurvivableTime = ratioLimit(

@@ -1,6 +1,6 @@
-import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
-import { afterAChange, onlyFor } from '../delay-rules.ts';
-import { cluster, template } from '../template.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance } from '../framework/definition.ts';
+import { afterAChange, onlyFor } from '../framework/delay-rules.ts';
+import { cluster, template } from '../framework/template.ts';
 import { belowMinimum, faultsOfUnits, findMissingUnits, isUncounted, withoutSpareUnit } from './missing-units.ts';
 
 const afterAMove = onlyFor(

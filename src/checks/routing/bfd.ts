@@ -2,13 +2,13 @@ import { createMemberLookup } from '../../model/redundancy/survival/server-membe
 import { isLinkLocal } from '../../model/routing/vrrp.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { type FrrBfdSession, frrFacts } from '../../sources/frr/facts.ts';
-import { withBfd } from '../applies.ts';
-import { forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition, findingsOfChecks, mutedInMaintenance } from '../definition.ts';
-import { type Fault, ofMember } from '../finding.ts';
-import { flappingCheck } from '../flapping.ts';
-import { amountLimit } from '../limit.ts';
-import { delay, template } from '../template.ts';
+import { withBfd } from '../framework/applies.ts';
+import { forEachTarget } from '../framework/check.ts';
+import { defineFault, type FaultDefinition, findingsOfChecks, mutedInMaintenance } from '../framework/definition.ts';
+import { type Fault, ofMember } from '../framework/finding.ts';
+import { flappingCheck } from '../framework/flapping.ts';
+import { amountLimit } from '../framework/limit.ts';
+import { delay, template } from '../framework/template.ts';
 
 const bfdSessionDown = defineFault({
   name: 'BfdSessionDown',

@@ -1,17 +1,17 @@
 import { sessionThing } from '../../model/things-of-facts.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
-import { forEachTarget } from '../check.ts';
+import { forEachTarget } from '../framework/check.ts';
 import {
   defineFault,
   type FaultDefinition,
   findingsOfChecks,
   mutedInMaintenance,
   mutedWithMember,
-} from '../definition.ts';
-import { flappingCheck } from '../flapping.ts';
-import { amountLimit } from '../limit.ts';
-import { held } from '../recordings.ts';
-import { delay, promql, template } from '../template.ts';
+} from '../framework/definition.ts';
+import { flappingCheck } from '../framework/flapping.ts';
+import { amountLimit } from '../framework/limit.ts';
+import { held } from '../framework/recordings.ts';
+import { delay, promql, template } from '../framework/template.ts';
 import { findFailedSessions, identifySession, titleOf } from './sessions.ts';
 
 const bgpSessionDown = defineFault({

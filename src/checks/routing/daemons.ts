@@ -1,12 +1,12 @@
 import { thingOf } from '../../model/things.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
-import { forEachTarget } from '../check.ts';
-import { type Counter, countsOf, totalOf } from '../counts.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
-import type { Fault } from '../finding.ts';
-import { amountLimit, inWords } from '../limit.ts';
-import { held, heldMerged } from '../recordings.ts';
-import { cluster, delay, promql, template } from '../template.ts';
+import { forEachTarget } from '../framework/check.ts';
+import { type Counter, countsOf, totalOf } from '../framework/counts.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
+import type { Fault } from '../framework/finding.ts';
+import { amountLimit, inWords } from '../framework/limit.ts';
+import { held, heldMerged } from '../framework/recordings.ts';
+import { cluster, delay, promql, template } from '../framework/template.ts';
 
 const daemonCrashes = amountLimit(3, 'Number of restarts of another routing daemon within half an hour.');
 

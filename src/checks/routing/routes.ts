@@ -5,11 +5,11 @@ import { announcersByPrefix, instancesByPrefix } from '../../model/routing/plan.
 import { listAnnouncingSessions, listLostSessions } from '../../model/routing/sessions.ts';
 import { idsOfUnusableRoutes, unusableRoutes } from '../../model/routing/unusable.ts';
 import { thingId, thingOf } from '../../model/things.ts';
-import type { CheckInput } from '../check.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
-import { afterAChange } from '../delay-rules.ts';
-import { enumerate } from '../finding.ts';
-import { template } from '../template.ts';
+import type { CheckInput } from '../framework/check.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
+import { afterAChange } from '../framework/delay-rules.ts';
+import { enumerate } from '../framework/finding.ts';
+import { template } from '../framework/template.ts';
 
 const routeMissing = defineFault({
   name: 'RouteMissing',

@@ -7,8 +7,8 @@ import { listHostSessions } from '../../model/routing/sessions.ts';
 import { thingId } from '../../model/things.ts';
 import { instanceThing, sessionThing } from '../../model/things-of-facts.ts';
 import { type FrrPeer, frrFacts } from '../../sources/frr/facts.ts';
-import { type Find, forEachTarget } from '../check.ts';
-import { dependingOn, enumerate, type Fault, type Labels, labelSetsOf, ofMember } from '../finding.ts';
+import { type Find, forEachTarget } from '../framework/check.ts';
+import { dependingOn, enumerate, type Fault, type Labels, labelSetsOf, ofMember } from '../framework/finding.ts';
 
 /** Reports BGP sessions that are down or lack an expected address family, unless an administrator shut them down. */
 export const findFailedSessions = (isChecked: (peer: FrrPeer) => boolean): Find =>

@@ -7,13 +7,19 @@ import { allAddressesOf } from '../../model/routing/prefix.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { missingThing } from '../../model/things-of-facts.ts';
 import { type FrrFacts, frrFacts } from '../../sources/frr/facts.ts';
-import type { CheckInput } from '../check.ts';
-import { allOf } from '../check.ts';
-import { defineFault, type FaultDefinition, findingsOfChecks, type SelectFindings, withLabels } from '../definition.ts';
-import type { Fault } from '../finding.ts';
-import { type DatedFinding, type Labels, labelSetsOf } from '../finding.ts';
+import type { CheckInput } from '../framework/check.ts';
+import { allOf } from '../framework/check.ts';
+import {
+  defineFault,
+  type FaultDefinition,
+  findingsOfChecks,
+  type SelectFindings,
+  withLabels,
+} from '../framework/definition.ts';
+import type { Fault } from '../framework/finding.ts';
+import { type DatedFinding, type Labels, labelSetsOf } from '../framework/finding.ts';
+import { delay, template } from '../framework/template.ts';
 import { belowMinimum } from '../redundancy/missing-units.ts';
-import { delay, template } from '../template.ts';
 import { findFailedSessions } from './sessions.ts';
 
 /** The failed sessions with providers whose address family no other session carries. @param scope of the other sessions */

@@ -6,11 +6,11 @@ import { allAddressesOf, familyOf } from '../../model/routing/prefix.ts';
 import { idsOfUnusableRoutes, type UnusableRoute, unusableRoutes } from '../../model/routing/unusable.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { defaultRoutes, frrFacts } from '../../sources/frr/facts.ts';
-import { type CheckInput, forEachTarget } from '../check.ts';
-import { defineFault } from '../definition.ts';
-import { afterAChange } from '../delay-rules.ts';
-import { enumerate, type Fault } from '../finding.ts';
-import { template } from '../template.ts';
+import { type CheckInput, forEachTarget } from '../framework/check.ts';
+import { defineFault } from '../framework/definition.ts';
+import { afterAChange } from '../framework/delay-rules.ts';
+import { enumerate, type Fault } from '../framework/finding.ts';
+import { template } from '../framework/template.ts';
 
 const isDefault = (prefix: string): boolean => prefix === defaultRoutes[familyOf(prefix)];
 

@@ -2,13 +2,13 @@ import type { FactsView } from '../../engine/insight.ts';
 import { countMasters } from '../../model/routing/vrrp.ts';
 import { thingOf } from '../../model/things.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
-import { withVrrp } from '../applies.ts';
-import { ifTwoSidesRepeat, type Side } from '../conflicts.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
-import type { Finding } from '../finding.ts';
-import { flappingCheck } from '../flapping.ts';
-import { amountLimit } from '../limit.ts';
-import { template } from '../template.ts';
+import { withVrrp } from '../framework/applies.ts';
+import { ifTwoSidesRepeat, type Side } from '../framework/conflicts.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
+import type { Finding } from '../framework/finding.ts';
+import { flappingCheck } from '../framework/flapping.ts';
+import { amountLimit } from '../framework/limit.ts';
+import { template } from '../framework/template.ts';
 
 const listMasters = ({ thing }: Finding, facts: FactsView): readonly Side[] =>
   countMasters(facts)

@@ -18,10 +18,10 @@ import { sessionThing } from '../../model/things-of-facts.ts';
 import type { Direction, FrrFacts } from '../../sources/frr/facts.ts';
 import { defaultRoutes, frrFacts } from '../../sources/frr/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
-import type { CheckInput } from '../check.ts';
-import type { Fault } from '../finding.ts';
-import { enumerate } from '../finding.ts';
-import { maxAgeMsOf } from '../missing-input.ts';
+import type { CheckInput } from '../framework/check.ts';
+import type { Fault } from '../framework/finding.ts';
+import { enumerate } from '../framework/finding.ts';
+import { maxAgeMsOf } from '../framework/missing-input.ts';
 import { titleOf } from './sessions.ts';
 export const outageThing = (vrf: string, direction: Direction, family: string): Thing =>
   thingOf('route', 'providers', vrf, direction, family);

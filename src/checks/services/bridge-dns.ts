@@ -4,11 +4,11 @@ import { type BridgeDns, bridgeDnsByServer } from '../../model/network/bridge-dn
 import { thingId } from '../../model/things.ts';
 import { dnsThing } from '../../model/things-of-facts.ts';
 import { lxdFacts, type NetworkFacts } from '../../sources/lxd/facts.ts';
-import type { CheckInput } from '../check.ts';
-import { clientOf } from '../commands.ts';
-import type { DelayRule } from '../delay-rules.ts';
-import { type Fault, type Finding, memberSuffix, ofMember } from '../finding.ts';
-import { unreadIf } from '../missing-input.ts';
+import type { CheckInput } from '../framework/check.ts';
+import { clientOf } from '../framework/commands.ts';
+import type { DelayRule } from '../framework/delay-rules.ts';
+import { type Fault, type Finding, memberSuffix, ofMember } from '../framework/finding.ts';
+import { unreadIf } from '../framework/missing-input.ts';
 
 const bridgeOf = (thing: string, { facts }: CheckInput): BridgeDns | undefined =>
   [...bridgeDnsByServer(facts).values()].find(({ server }) => dnsThing(server).id === thing);

@@ -1,9 +1,9 @@
 import { DAY_MS, HOUR_MS } from '../../engine/units.ts';
 import { type CertificateInUse, listServedCertificates, validityOf } from '../../model/services/served-certificates.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
-import { enumerate, type Fault, plural } from '../finding.ts';
-import { amountLimit, ratioLimit } from '../limit.ts';
-import { template } from '../template.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
+import { enumerate, type Fault, plural } from '../framework/finding.ts';
+import { amountLimit, ratioLimit } from '../framework/limit.ts';
+import { template } from '../framework/template.ts';
 
 const maxWarningDays = amountLimit(30, 'Earliest warning before a certificate of a service expires, in days.');
 

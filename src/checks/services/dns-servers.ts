@@ -4,13 +4,13 @@ import { anycastAnswers, type DnsServerFacts, dnsServers } from '../../model/ser
 import { thingId } from '../../model/things.ts';
 import { dnsThing } from '../../model/things-of-facts.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';
-import { allOf, type CheckContext, forEachTarget } from '../check.ts';
-import { type Counter, countsOf, totalOf } from '../counts.ts';
-import { defineFault, type FaultDefinition, mutedWithMember, withLabels } from '../definition.ts';
-import { ifItRepeats } from '../delay-rules.ts';
-import { dependingOn, type Fault, rankOf } from '../finding.ts';
-import { awaitedIf } from '../missing-input.ts';
-import { template } from '../template.ts';
+import { allOf, type CheckContext, forEachTarget } from '../framework/check.ts';
+import { type Counter, countsOf, totalOf } from '../framework/counts.ts';
+import { defineFault, type FaultDefinition, mutedWithMember, withLabels } from '../framework/definition.ts';
+import { ifItRepeats } from '../framework/delay-rules.ts';
+import { dependingOn, type Fault, rankOf } from '../framework/finding.ts';
+import { awaitedIf } from '../framework/missing-input.ts';
+import { template } from '../framework/template.ts';
 import { commandToRestart, describeSilentBridge, untilNetworksAreListed, whileBridgeIsUnread } from './bridge-dns.ts';
 import { findUnmatchedRules, memberAndDependenciesOf } from './programs.ts';
 

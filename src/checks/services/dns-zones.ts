@@ -10,10 +10,10 @@ import {
 import { partOf, thingId } from '../../model/things.ts';
 import { dnsThing } from '../../model/things-of-facts.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';
-import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
-import { enumerate, type Fault } from '../finding.ts';
-import { untilWatched } from '../missing-input.ts';
-import { delay, template } from '../template.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../framework/definition.ts';
+import { enumerate, type Fault } from '../framework/finding.ts';
+import { untilWatched } from '../framework/missing-input.ts';
+import { delay, template } from '../framework/template.ts';
 import { serverFields } from './dns-servers.ts';
 import { nsdZoneThing } from './nsd.ts';
 import { memberAndDependenciesOf } from './programs.ts';

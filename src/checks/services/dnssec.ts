@@ -2,11 +2,11 @@ import { listAt } from '../../engine/list-at.ts';
 import { dnsServers, signedZones } from '../../model/services/dns.ts';
 import { thingOf } from '../../model/things.ts';
 import type { Signature } from '../../sources/dns/facts.ts';
-import type { CheckInput } from '../check.ts';
-import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
-import { enumerate, type Fault, plural } from '../finding.ts';
-import { amountLimit } from '../limit.ts';
-import { template } from '../template.ts';
+import type { CheckInput } from '../framework/check.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../framework/definition.ts';
+import { enumerate, type Fault, plural } from '../framework/finding.ts';
+import { amountLimit } from '../framework/limit.ts';
+import { template } from '../framework/template.ts';
 
 const minSignatureDays = amountLimit(
   2,

@@ -4,8 +4,8 @@ import { type Backend, backendsOf } from '../../model/services/backends.ts';
 import { partOf, thingOf } from '../../model/things.ts';
 import { programThing } from '../../model/things-of-facts.ts';
 import { haproxyFacts } from '../../sources/haproxy/facts.ts';
-import { servedBy } from '../affected-instances.ts';
-import { ifTwoSidesRepeat, type Side } from '../conflicts.ts';
+import { servedBy } from '../framework/affected-instances.ts';
+import { ifTwoSidesRepeat, type Side } from '../framework/conflicts.ts';
 import {
   defineFault,
   type FaultDefinition,
@@ -14,11 +14,11 @@ import {
   mutedInMaintenance,
   mutedWithMember,
   projectSuffix,
-} from '../definition.ts';
-import { enumerate, type Fault, type Finding, labelSetsOf } from '../finding.ts';
-import { countLimit, inPercent, ratioLimit } from '../limit.ts';
-import { held, heldAs, heldForeign } from '../recordings.ts';
-import { promql, template } from '../template.ts';
+} from '../framework/definition.ts';
+import { enumerate, type Fault, type Finding, labelSetsOf } from '../framework/finding.ts';
+import { countLimit, inPercent, ratioLimit } from '../framework/limit.ts';
+import { held, heldAs, heldForeign } from '../framework/recordings.ts';
+import { promql, template } from '../framework/template.ts';
 import { type Balancer, balancersOf, createFault, forEachBalancer } from './haproxy.ts';
 import { dependenciesOf, memberAndDependenciesOf } from './programs.ts';
 

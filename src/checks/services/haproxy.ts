@@ -1,13 +1,13 @@
 import { partOf } from '../../model/things.ts';
 import { programThing } from '../../model/things-of-facts.ts';
 import { type Frontend, type HaproxyFacts, haproxyFacts } from '../../sources/haproxy/facts.ts';
-import type { CheckInput, Find } from '../check.ts';
-import { defineFault, type FaultDefinition, findingsOfCheck, mutedWithMember } from '../definition.ts';
-import { ifItRepeats } from '../delay-rules.ts';
-import { type Fault, plural } from '../finding.ts';
-import { countLimit, ratioLimit } from '../limit.ts';
-import { heldForeign } from '../recordings.ts';
-import { type Limits, promql, template } from '../template.ts';
+import type { CheckInput, Find } from '../framework/check.ts';
+import { defineFault, type FaultDefinition, findingsOfCheck, mutedWithMember } from '../framework/definition.ts';
+import { ifItRepeats } from '../framework/delay-rules.ts';
+import { type Fault, plural } from '../framework/finding.ts';
+import { countLimit, ratioLimit } from '../framework/limit.ts';
+import { heldForeign } from '../framework/recordings.ts';
+import { type Limits, promql, template } from '../framework/template.ts';
 import { checkControlChannel, isOfOneProgram, memberAndDependenciesOf } from './programs.ts';
 
 const haproxyDown = defineFault({

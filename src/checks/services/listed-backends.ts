@@ -3,7 +3,7 @@ import { currentList } from '../../model/known-list.ts';
 import { thingOf } from '../../model/things.ts';
 import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
-import type { CheckInput, Find } from '../check.ts';
+import type { CheckInput, Find } from '../framework/check.ts';
 import { serversInMaintenance } from '../members/worst-fault.ts';
 
 /* The health of the backends of OVN's load balancers as LXD or Incus lists it, for a rackwatch that does not read OVN. */

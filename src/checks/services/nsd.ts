@@ -3,17 +3,17 @@ import type { Thing } from '../../model/things.ts';
 import { partOf } from '../../model/things.ts';
 import { programThing } from '../../model/things-of-facts.ts';
 import { nsdFacts } from '../../sources/nsd/facts.ts';
-import { forEachTarget } from '../check.ts';
+import { forEachTarget } from '../framework/check.ts';
 import {
   defineFault,
   type FaultDefinition,
   findingsOfCheck,
   findingsOfChecks,
   mutedWithMember,
-} from '../definition.ts';
-import { ifItRepeats } from '../delay-rules.ts';
-import { held } from '../recordings.ts';
-import { delay, promql, template } from '../template.ts';
+} from '../framework/definition.ts';
+import { ifItRepeats } from '../framework/delay-rules.ts';
+import { held } from '../framework/recordings.ts';
+import { delay, promql, template } from '../framework/template.ts';
 import { dnsIdsOf } from './dns-servers.ts';
 import { checkControlChannel, isOfOneProgram, memberAndDependenciesOf } from './programs.ts';
 

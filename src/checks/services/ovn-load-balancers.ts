@@ -7,11 +7,11 @@ import type { Thing } from '../../model/things.ts';
 import { thingOf } from '../../model/things.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { type BackendFacts, type OvnFacts, ovnFacts, type VirtualServiceFacts } from '../../sources/ovn/facts.ts';
-import { servedBy } from '../affected-instances.ts';
-import { allOf, forEachTarget } from '../check.ts';
-import { defineFault, type FaultDefinition, mutedInMaintenance, networkName } from '../definition.ts';
-import { afterAChange } from '../delay-rules.ts';
-import { delay, template } from '../template.ts';
+import { servedBy } from '../framework/affected-instances.ts';
+import { allOf, forEachTarget } from '../framework/check.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance, networkName } from '../framework/definition.ts';
+import { afterAChange } from '../framework/delay-rules.ts';
+import { delay, template } from '../framework/template.ts';
 import { findListedBackends, findListedOutages } from './listed-backends.ts';
 import { dependenciesOf } from './programs.ts';
 

@@ -2,8 +2,8 @@ import type { DiscoveryFacts, Service } from '../../config/services.ts';
 import type { FactsOf } from '../../engine/insight.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { programThing } from '../../model/things-of-facts.ts';
-import { allOf, type Check, forEachTarget } from '../check.ts';
-import { dependingOn, type Fault, labelSetsOf, ofMember } from '../finding.ts';
+import { allOf, type Check, forEachTarget } from '../framework/check.ts';
+import { dependingOn, type Fault, labelSetsOf, ofMember } from '../framework/finding.ts';
 import { findUnreachableTargets } from '../watching/unreachable.ts';
 
 /** Returns the member of a service, and the ids of the instance and the server that host it. */

@@ -5,11 +5,11 @@ import {
   findingsOfCheck,
   findingsOfChecks,
   mutedWithMember,
-} from '../definition.ts';
-import { ifItRepeats } from '../delay-rules.ts';
-import { countLimit, ratioLimit } from '../limit.ts';
-import { held, heldAs, recorded } from '../recordings.ts';
-import { cluster, promql, template } from '../template.ts';
+} from '../framework/definition.ts';
+import { ifItRepeats } from '../framework/delay-rules.ts';
+import { countLimit, ratioLimit } from '../framework/limit.ts';
+import { held, heldAs, recorded } from '../framework/recordings.ts';
+import { cluster, promql, template } from '../framework/template.ts';
 import { dnsIdsOf } from './dns-servers.ts';
 import { checkControlChannel, isOfOneProgram } from './programs.ts';
 

@@ -3,8 +3,8 @@ import { knownList } from '../../model/known-list.ts';
 import { thingId } from '../../model/things.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
-import { MAX_AFFECTED, toAffected } from '../affected-instances.ts';
-import { type AffectedThing, enumerate, type Fault } from '../finding.ts';
+import { MAX_AFFECTED, toAffected } from '../framework/affected-instances.ts';
+import { type AffectedThing, enumerate, type Fault } from '../framework/finding.ts';
 
 type Affected = Required<Pick<Fault, 'affects' | 'details'>>;
 

@@ -3,13 +3,13 @@ import { monitorsOf } from '../../model/redundancy/services/ceph.ts';
 import { majorityOf } from '../../model/redundancy/services/service.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
-import type { TargetInput } from '../check.ts';
-import { bothFrom, ifTwoSidesRepeat } from '../conflicts.ts';
-import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
-import { ifItIsStuck, ifItRepeats } from '../delay-rules.ts';
-import { dependingOn, enumerate, type Fault, ofMember } from '../finding.ts';
-import { awaitedIf } from '../missing-input.ts';
-import { delay, template } from '../template.ts';
+import type { TargetInput } from '../framework/check.ts';
+import { bothFrom, ifTwoSidesRepeat } from '../framework/conflicts.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../framework/definition.ts';
+import { ifItIsStuck, ifItRepeats } from '../framework/delay-rules.ts';
+import { dependingOn, enumerate, type Fault, ofMember } from '../framework/finding.ts';
+import { awaitedIf } from '../framework/missing-input.ts';
+import { delay, template } from '../framework/template.ts';
 import { duringAnOutage, evenIfStale, ifFresh } from './freshness.ts';
 
 const cephQuorumLost = defineFault({

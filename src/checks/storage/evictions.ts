@@ -7,11 +7,11 @@ import { apiHostOf, membersByName } from '../../model/members/index-of-members.t
 import { thingOf } from '../../model/things.ts';
 import type { CephFacts } from '../../sources/ceph/facts.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
-import type { CheckContext } from '../check.ts';
-import { defineFault, mutedWithMember } from '../definition.ts';
-import type { Fault } from '../finding.ts';
-import { ofMember } from '../finding.ts';
-import { template } from '../template.ts';
+import type { CheckContext } from '../framework/check.ts';
+import { defineFault, mutedWithMember } from '../framework/definition.ts';
+import type { Fault } from '../framework/finding.ts';
+import { ofMember } from '../framework/finding.ts';
+import { template } from '../framework/template.ts';
 
 /** An MDS evicts a client after five minutes of silence (`session_autoclose`). */
 const SILENCE_MS = 300_000;

@@ -1,13 +1,13 @@
 import { thingId, thingOf } from '../../model/things.ts';
 import type { CephFacts } from '../../sources/ceph/facts.ts';
-import type { TargetInput } from '../check.ts';
-import { countsOf } from '../counts.ts';
-import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
-import type { Fault } from '../finding.ts';
+import type { TargetInput } from '../framework/check.ts';
+import { countsOf } from '../framework/counts.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance } from '../framework/definition.ts';
+import type { Fault } from '../framework/finding.ts';
+import { oneOf } from '../framework/pattern.ts';
+import { held } from '../framework/recordings.ts';
+import { delay, promql, template } from '../framework/template.ts';
 import { serversInMaintenance } from '../members/worst-fault.ts';
-import { oneOf } from '../pattern.ts';
-import { held } from '../recordings.ts';
-import { delay, promql, template } from '../template.ts';
 import { duringAnOutage, ifFresh } from './freshness.ts';
 import { cephWrites } from './stalled.ts';
 

@@ -1,8 +1,8 @@
 import { isFresh } from '../../model/storage/ceph-layout.ts';
 import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
-import { type Find, type FindOnTarget, forEachTarget } from '../check.ts';
-import { asConfirmed } from '../confirmation.ts';
-import { awaitedIf } from '../missing-input.ts';
+import { type Find, type FindOnTarget, forEachTarget } from '../framework/check.ts';
+import { asConfirmed } from '../framework/confirmation.ts';
+import { awaitedIf } from '../framework/missing-input.ts';
 
 /** For a check that also runs while the data from the Ceph managers is stale. */
 export const evenIfStale = (find: FindOnTarget<CephFacts>): Find => forEachTarget(cephFacts, find, () => true);

@@ -1,6 +1,6 @@
 import { cephFacts } from '../../sources/ceph/facts.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
-import { cluster, delay, template } from '../template.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
+import { cluster, delay, template } from '../framework/template.ts';
 import { duringAnOutage, ifFresh } from './freshness.ts';
 import { findHealthFaults } from './health-checks.ts';
 

@@ -2,9 +2,9 @@ import { countPgs } from '../../model/redundancy/services/pools.ts';
 import { isOsdUp, takesData } from '../../model/storage/ceph-layout.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { CephFacts, CephOsdFacts, CephPoolFacts } from '../../sources/ceph/facts.ts';
-import type { CheckInput } from '../check.ts';
-import type { Fault } from '../finding.ts';
-import { ofMember } from '../finding.ts';
+import type { CheckInput } from '../framework/check.ts';
+import type { Fault } from '../framework/finding.ts';
+import { ofMember } from '../framework/finding.ts';
 export const identifyOsd = ({ id, member }: Pick<CephOsdFacts, 'id' | 'member'>) => ({
   thing: thingOf('osd', id),
   labels: { osd: id },

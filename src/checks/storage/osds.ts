@@ -3,22 +3,22 @@ import { currentList } from '../../model/known-list.ts';
 import { isOsdUp } from '../../model/storage/ceph-layout.ts';
 import { thingId } from '../../model/things.ts';
 import { type CephFacts, type CephOsdFacts, cephFacts } from '../../sources/ceph/facts.ts';
-import type { Find, TargetInput } from '../check.ts';
+import type { Find, TargetInput } from '../framework/check.ts';
 import {
   defineFault,
   type FaultDefinition,
   findingsOfChecks,
   mutedWithMember,
   type SelectFindings,
-} from '../definition.ts';
-import type { Fault } from '../finding.ts';
-import { flappingCheck } from '../flapping.ts';
+} from '../framework/definition.ts';
+import type { Fault } from '../framework/finding.ts';
+import { flappingCheck } from '../framework/flapping.ts';
+import { amountLimit, ratioLimit } from '../framework/limit.ts';
+import { delay, type Limits, template } from '../framework/template.ts';
 import { eachDrive, serialAndBay } from '../hardware/drive-texts.ts';
 import { driveCausesOf } from '../hardware/drives.ts';
-import { amountLimit, ratioLimit } from '../limit.ts';
 import { previousCauseOf } from '../members/earlier-faults.ts';
 import { serversInMaintenance } from '../members/worst-fault.ts';
-import { delay, type Limits, template } from '../template.ts';
 import { duringAnOutage, ifFresh } from './freshness.ts';
 import { findPlannedOsds, identifyOsd } from './osd-work.ts';
 

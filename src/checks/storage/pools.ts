@@ -1,11 +1,11 @@
 import { thingId, thingOf } from '../../model/things.ts';
 import type { CephPoolFacts } from '../../sources/ceph/facts.ts';
-import type { Find, TargetInput } from '../check.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
-import type { Fault } from '../finding.ts';
-import { amountLimit, inPercent, inWords, ratioLimit } from '../limit.ts';
-import { fromHistory, held } from '../recordings.ts';
-import { promql, template } from '../template.ts';
+import type { Find, TargetInput } from '../framework/check.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
+import type { Fault } from '../framework/finding.ts';
+import { amountLimit, inPercent, inWords, ratioLimit } from '../framework/limit.ts';
+import { fromHistory, held } from '../framework/recordings.ts';
+import { promql, template } from '../framework/template.ts';
 import { duringAnOutage, ifFresh } from './freshness.ts';
 
 /** Ceph itself does not warn before the quota, because `mon_pool_quota_warn_threshold` is 0. */

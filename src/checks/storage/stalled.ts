@@ -2,13 +2,13 @@ import { isFresh } from '../../model/storage/ceph-layout.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { CephFacts } from '../../sources/ceph/facts.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
-import type { TargetInput } from '../check.ts';
-import { type Counter, countsOf } from '../counts.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
-import { ifItLasts } from '../delay-rules.ts';
-import { type Fault, plural } from '../finding.ts';
-import { amountLimit } from '../limit.ts';
-import { template } from '../template.ts';
+import type { TargetInput } from '../framework/check.ts';
+import { type Counter, countsOf } from '../framework/counts.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
+import { ifItLasts } from '../framework/delay-rules.ts';
+import { type Fault, plural } from '../framework/finding.ts';
+import { amountLimit } from '../framework/limit.ts';
+import { template } from '../framework/template.ts';
 import { evenIfStale } from './freshness.ts';
 
 /** Linux reports a task as hung after this time. */

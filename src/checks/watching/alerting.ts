@@ -1,7 +1,7 @@
-import { withPrometheus } from '../applies.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
-import { recorded } from '../recordings.ts';
-import { cluster, delay, promql, template } from '../template.ts';
+import { withPrometheus } from '../framework/applies.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
+import { recorded } from '../framework/recordings.ts';
+import { cluster, delay, promql, template } from '../framework/template.ts';
 import { alertmanagerNotificationsFailing, watchdog } from './delivery.ts';
 import { alertingInterrupted } from './interruptions.ts';
 import { configurationNotApplied } from './not-applied.ts';

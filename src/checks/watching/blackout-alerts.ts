@@ -1,5 +1,5 @@
-import type { SelectFindings } from '../definition.ts';
-import { cluster, template } from '../template.ts';
+import type { SelectFindings } from '../framework/definition.ts';
+import { cluster, template } from '../framework/template.ts';
 
 /** Only rackwatch's diagnosis has the names of the servers. */
 export const namingServers = (otherwise: string) =>

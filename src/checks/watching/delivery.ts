@@ -1,8 +1,8 @@
-import { withPrometheus } from '../applies.ts';
-import { defineFault } from '../definition.ts';
-import { countLimit, ratioLimit } from '../limit.ts';
-import { recorded } from '../recordings.ts';
-import { cluster, promql, type Text, template } from '../template.ts';
+import { withPrometheus } from '../framework/applies.ts';
+import { defineFault } from '../framework/definition.ts';
+import { countLimit, ratioLimit } from '../framework/limit.ts';
+import { recorded } from '../framework/recordings.ts';
+import { cluster, promql, type Text, template } from '../framework/template.ts';
 
 const maxFailedRatio = ratioLimit(0.5, 'Failed notifications of a receiver within 15 minutes, as a ratio.');
 

@@ -10,12 +10,12 @@ import { currentList } from '../../model/known-list.ts';
 import { thingId } from '../../model/things.ts';
 import { instanceThing, missingThing } from '../../model/things-of-facts.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
-import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
-import { afterAChange, onlyFor } from '../delay-rules.ts';
-import { affectedNetwork, type Fault, ofMember } from '../finding.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../framework/definition.ts';
+import { afterAChange, onlyFor } from '../framework/delay-rules.ts';
+import { affectedNetwork, type Fault, ofMember } from '../framework/finding.ts';
+import { delay, template } from '../framework/template.ts';
 import { driveInFull, eachDrive } from '../hardware/drive-texts.ts';
 import { describeStackMember } from '../network/stacks.ts';
-import { delay, template } from '../template.ts';
 import { partsOfSource } from './targets.ts';
 import type { Causes } from './unreachable.ts';
 

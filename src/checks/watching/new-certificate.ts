@@ -1,10 +1,10 @@
 import { isClusterPinMismatch } from '../../engine/errors.ts';
 import { thingOf } from '../../model/things.ts';
-import type { CheckInput, WatchedTarget } from '../check.ts';
-import { defineFault } from '../definition.ts';
-import type { Fault } from '../finding.ts';
-import { awaitedIf } from '../missing-input.ts';
-import { delay, template } from '../template.ts';
+import type { CheckInput, WatchedTarget } from '../framework/check.ts';
+import { defineFault } from '../framework/definition.ts';
+import type { Fault } from '../framework/finding.ts';
+import { awaitedIf } from '../framework/missing-input.ts';
+import { delay, template } from '../framework/template.ts';
 
 const pin = thingOf('program', 'rackwatch', 'pin');
 

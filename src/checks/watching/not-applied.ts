@@ -1,10 +1,10 @@
 import { thingOf } from '../../model/things.ts';
 import { alertingPrograms } from '../../model/watching/delivery.ts';
-import type { CheckContext } from '../check.ts';
-import { defineFault } from '../definition.ts';
-import { actionWithHint, type Fault } from '../finding.ts';
-import { awaitedIf } from '../missing-input.ts';
-import { delay, template } from '../template.ts';
+import type { CheckContext } from '../framework/check.ts';
+import { defineFault } from '../framework/definition.ts';
+import { actionWithHint, type Fault } from '../framework/finding.ts';
+import { awaitedIf } from '../framework/missing-input.ts';
+import { delay, template } from '../framework/template.ts';
 
 const titles = { prometheus: 'Prometheus', alertmanager: 'Alertmanager' };
 

@@ -1,8 +1,8 @@
 import { MINUTE_MS, prometheusDuration } from '../../engine/units.ts';
 import { timing } from '../../model/timing.ts';
-import { defineFault } from '../definition.ts';
-import { onProcess, perFile, RANK, recorded } from '../recordings.ts';
-import { cluster, promql, type Text, template } from '../template.ts';
+import { defineFault } from '../framework/definition.ts';
+import { onProcess, perFile, RANK, recorded } from '../framework/recordings.ts';
+import { cluster, promql, type Text, template } from '../framework/template.ts';
 
 /* The rules that carry the outages of src/verdict/outages to Alertmanager. They judge nothing. */
 

@@ -1,10 +1,10 @@
 import { type Thing, thingOf } from '../../model/things.ts';
 import type { OutdatedSetting } from '../../model/watching/outdated/setting.ts';
-import { awaitsFirstRead } from '../check.ts';
-import { defineFault } from '../definition.ts';
-import { enumerate, type Fault, type Finding } from '../finding.ts';
-import { awaitedIf } from '../missing-input.ts';
-import { delay, template } from '../template.ts';
+import { awaitsFirstRead } from '../framework/check.ts';
+import { defineFault } from '../framework/definition.ts';
+import { enumerate, type Fault, type Finding } from '../framework/finding.ts';
+import { awaitedIf } from '../framework/missing-input.ts';
+import { delay, template } from '../framework/template.ts';
 
 export const settingThing = ({ key }: OutdatedSetting): Thing => thingOf('program', 'rackwatch', key);
 

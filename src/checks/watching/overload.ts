@@ -1,10 +1,10 @@
 import { thingOf } from '../../model/things.ts';
-import type { CheckInput, WatchedTarget } from '../check.ts';
-import { defineFault } from '../definition.ts';
-import { ifItRepeats } from '../delay-rules.ts';
-import { enumerate, type Fault } from '../finding.ts';
-import { awaitedIf } from '../missing-input.ts';
-import { delay, template } from '../template.ts';
+import type { CheckInput, WatchedTarget } from '../framework/check.ts';
+import { defineFault } from '../framework/definition.ts';
+import { ifItRepeats } from '../framework/delay-rules.ts';
+import { enumerate, type Fault } from '../framework/finding.ts';
+import { awaitedIf } from '../framework/missing-input.ts';
+import { delay, template } from '../framework/template.ts';
 
 const cpu = thingOf('program', 'rackwatch', 'cpu');
 

@@ -1,7 +1,7 @@
 import { thingOf } from '../../model/things.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
-import { heldPerInstance } from '../recordings.ts';
-import { promql, template } from '../template.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
+import { heldPerInstance } from '../framework/recordings.ts';
+import { promql, template } from '../framework/template.ts';
 import { rackwatchOverloaded } from './overload.ts';
 
 const configLastReloadSuccessful = heldPerInstance(

@@ -1,7 +1,7 @@
-import { withPrometheus } from '../applies.ts';
-import { defineFault, type FaultDefinition } from '../definition.ts';
-import { heldMerged, onProcess, RANK } from '../recordings.ts';
-import { cluster, promql, template } from '../template.ts';
+import { withPrometheus } from '../framework/applies.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
+import { heldMerged, onProcess, RANK } from '../framework/recordings.ts';
+import { cluster, promql, template } from '../framework/template.ts';
 
 /* Alerts for the cases in which the rules do not get the series of rackwatch as they expect them. */
 

@@ -1,8 +1,8 @@
-import { withPrometheus } from '../applies.ts';
-import { defineFault, type FaultDefinition, mutedInMaintenance } from '../definition.ts';
-import { inPercent, ratioLimit } from '../limit.ts';
-import { fromHistory, onProcess, recorded, SUCCESS_RATIO } from '../recordings.ts';
-import { cluster, delay, promql, type Text, template } from '../template.ts';
+import { withPrometheus } from '../framework/applies.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance } from '../framework/definition.ts';
+import { inPercent, ratioLimit } from '../framework/limit.ts';
+import { fromHistory, onProcess, recorded, SUCCESS_RATIO } from '../framework/recordings.ts';
+import { cluster, delay, promql, type Text, template } from '../framework/template.ts';
 
 const minSuccess = ratioLimit(
   0.25,

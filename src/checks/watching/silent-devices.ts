@@ -1,7 +1,7 @@
-import { defineFault, type FaultDefinition } from '../definition.ts';
-import { ifItRepeats } from '../delay-rules.ts';
-import { heldForeign } from '../recordings.ts';
-import { delay, promql, template } from '../template.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
+import { ifItRepeats } from '../framework/delay-rules.ts';
+import { heldForeign } from '../framework/recordings.ts';
+import { delay, promql, template } from '../framework/template.ts';
 import { findUnreachableTargets } from './unreachable.ts';
 
 const bmcSilent = defineFault({

@@ -1,6 +1,6 @@
-import { defineFault, type FaultDefinition, mutedWithMember } from '../definition.ts';
-import { ifItRepeats } from '../delay-rules.ts';
-import { delay, template } from '../template.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../framework/definition.ts';
+import { ifItRepeats } from '../framework/delay-rules.ts';
+import { delay, template } from '../framework/template.ts';
 import { findUnreachableTargets } from './unreachable.ts';
 
 const ovnSilent = defineFault({

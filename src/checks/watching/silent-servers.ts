@@ -4,9 +4,9 @@ import { listProbes, type PlacedProbe } from '../../model/probes/probes.ts';
 import { thingId } from '../../model/things.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { FORWARDED_MEMBER, lxdFacts } from '../../sources/lxd/facts.ts';
-import type { CheckInput, WatchedTarget } from '../check.ts';
-import { enumerate, type Fault } from '../finding.ts';
-import { targetsOf } from '../missing-input.ts';
+import type { CheckInput, WatchedTarget } from '../framework/check.ts';
+import { enumerate, type Fault } from '../framework/finding.ts';
+import { targetsOf } from '../framework/missing-input.ts';
 
 export const MAX_NAMES = 5;
 

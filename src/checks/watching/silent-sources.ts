@@ -1,5 +1,5 @@
 import type { Thing } from '../../model/things.ts';
-import { allOf } from '../check.ts';
+import { allOf } from '../framework/check.ts';
 import {
   defineFault,
   type FaultDefinition,
@@ -8,12 +8,12 @@ import {
   mutedInMaintenance,
   mutedWithMember,
   type SelectFindings,
-} from '../definition.ts';
-import { ifItRepeats } from '../delay-rules.ts';
-import { type DatedFinding, labelSetsOf } from '../finding.ts';
-import { releasedConstant } from '../limit.ts';
+} from '../framework/definition.ts';
+import { ifItRepeats } from '../framework/delay-rules.ts';
+import { type DatedFinding, labelSetsOf } from '../framework/finding.ts';
+import { releasedConstant } from '../framework/limit.ts';
+import { delay, template } from '../framework/template.ts';
 import { findMemberFaults } from '../members/worst-fault.ts';
-import { delay, template } from '../template.ts';
 import { lostServices, namingServers } from './blackout-alerts.ts';
 import { clusterCertificateChanged } from './new-certificate.ts';
 import { configurationOutdated } from './outdated-settings.ts';

@@ -1,9 +1,9 @@
 import { viewCluster } from '../../model/cluster-view.ts';
 import { DEFAULT_VOTER_COUNT, isVoter } from '../../model/redundancy/services/lxd.ts';
 import { thingId } from '../../model/things.ts';
-import type { CheckInput, WatchedTarget } from '../check.ts';
-import { enumerate, type Fault } from '../finding.ts';
-import { awaitedIf } from '../missing-input.ts';
+import type { CheckInput, WatchedTarget } from '../framework/check.ts';
+import { enumerate, type Fault } from '../framework/finding.ts';
+import { awaitedIf } from '../framework/missing-input.ts';
 import {
   findSilentServers,
   forwardedMembers,

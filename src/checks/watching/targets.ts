@@ -3,7 +3,7 @@ import { isPinMismatch } from '../../engine/errors.ts';
 import { type CollectorOutcome, findLoginError, isRefusal } from '../../engine/snapshot.ts';
 import { ageMsOf, type TargetView } from '../../engine/target.ts';
 import { otherServerOf } from '../../model/watching/outdated.ts';
-import type { WatchedTarget } from '../check.ts';
+import type { WatchedTarget } from '../framework/check.ts';
 
 const unknownSource: SourceProfile = {
   title: 'unknown',

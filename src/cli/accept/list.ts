@@ -1,4 +1,4 @@
-import { type FindingId, findingKey, plural, rankOf } from '../../checks/finding.ts';
+import { type FindingId, findingKey, plural, rankOf } from '../../checks/framework/finding.ts';
 import { plainText } from '../../engine/plain-text.ts';
 import { shellWord } from '../../engine/shell-word.ts';
 import { type Acceptance, covers } from '../../verdict/silences/acceptances/acceptance.ts';

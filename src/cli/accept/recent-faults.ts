@@ -1,4 +1,4 @@
-import { findingKey } from '../../checks/finding.ts';
+import { findingKey } from '../../checks/framework/finding.ts';
 import { type Acceptance, isInForce } from '../../verdict/silences/acceptances/acceptance.ts';
 import { readAcceptances } from '../../verdict/silences/acceptances/files.ts';
 import { readSeenFaults, type SeenFault } from '../../verdict/silences/acceptances/seen-faults.ts';

@@ -1,8 +1,8 @@
-import { hasFindings } from '../../checks/alert-series.ts';
-import type { FaultDefinition } from '../../checks/definition.ts';
+import { hasFindings } from '../../checks/framework/alert-series.ts';
+import type { FaultDefinition } from '../../checks/framework/definition.ts';
+import { defaultLimits, delayKey, keyedLimitsOf } from '../../checks/framework/limits.ts';
+import type { Limits } from '../../checks/framework/template.ts';
 import { faultsByName } from '../../checks/index.ts';
-import { defaultLimits, delayKey, keyedLimitsOf } from '../../checks/limits.ts';
-import type { Limits } from '../../checks/template.ts';
 import type { RuleSettings } from '../../rules/render.ts';
 import { mapRules, type Rule, type RuleFile } from '../../rules/rule.ts';
 import { readCondition, withThresholds } from './conditions.ts';

@@ -1,6 +1,6 @@
-import type { FaultDefinition } from '../../checks/definition.ts';
-import { keyedLimitsOf } from '../../checks/limits.ts';
-import type { Limit, Limits } from '../../checks/template.ts';
+import type { FaultDefinition } from '../../checks/framework/definition.ts';
+import { keyedLimitsOf } from '../../checks/framework/limits.ts';
+import type { Limit, Limits } from '../../checks/framework/template.ts';
 import { readShipped } from '../configure/shipped.ts';
 
 /* The first sentence of a runbook says when its alert fires. It has each default threshold once, in digits. */

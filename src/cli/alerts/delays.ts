@@ -1,5 +1,5 @@
-import type { FaultDefinition } from '../../checks/definition.ts';
-import type { Limits } from '../../checks/template.ts';
+import type { FaultDefinition } from '../../checks/framework/definition.ts';
+import type { Limits } from '../../checks/framework/template.ts';
 import { durationMsOf, prometheusDuration } from '../../engine/units.ts';
 import { timing } from '../../model/timing.ts';
 

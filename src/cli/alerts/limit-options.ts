@@ -1,8 +1,8 @@
+import { delayKey, type LimitSettings, limitsByKey } from '../../checks/framework/limits.ts';
 import { faults } from '../../checks/index.ts';
-import { delayKey, type LimitSettings, limitsByKey } from '../../checks/limits.ts';
 import { alertDelay } from '../../config/limits.ts';
 import { suggest } from '../../config/messages.ts';
-import { readFrozenExpressions } from './frozen.ts';
+import { readFrozenExpressions } from './legacy-rules.ts';
 
 /** Parses the `NAME=VALUE` arguments of `rules --set`. */
 export const parseLimitOptions = (options: readonly string[]): LimitSettings =>

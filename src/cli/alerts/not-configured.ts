@@ -1,4 +1,4 @@
-import type { MetricNames } from '../../checks/metric-names.ts';
+import type { MetricNames } from '../../checks/framework/metric-names.ts';
 import type { Config } from '../../config/schema.ts';
 import type { AnySource } from '../../engine/source.ts';
 import type { ShippedAlert } from './shipped-alerts.ts';

@@ -1,4 +1,4 @@
-import { createLimits } from '../../checks/limits.ts';
+import { createLimits } from '../../checks/framework/limits.ts';
 import type { Config } from '../../config/schema.ts';
 import type { RuleSettings } from '../../rules/render.ts';
 import type { BmcConfig } from '../../sources/bmc/config.ts';

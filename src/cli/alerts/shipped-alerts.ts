@@ -1,6 +1,6 @@
-import { expressionsOf } from '../../checks/alert-inputs.ts';
+import { expressionsOf } from '../../checks/framework/alert-inputs.ts';
+import { type MetricNames, metricNamesIn } from '../../checks/framework/metric-names.ts';
 import { faults } from '../../checks/index.ts';
-import { type MetricNames, metricNamesIn } from '../../checks/metric-names.ts';
 
 export interface ShippedAlert {
   readonly name: string;

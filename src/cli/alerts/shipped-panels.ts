@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type MetricNames, metricNamesIn } from '../../checks/metric-names.ts';
+import { type MetricNames, metricNamesIn } from '../../checks/framework/metric-names.ts';
 
 export interface ShippedPanel {
   readonly dashboard: string;

@@ -1,4 +1,4 @@
-import { enumerate } from '../../checks/finding.ts';
+import { enumerate } from '../../checks/framework/finding.ts';
 import { parseNoProxyEntry, splitNoProxy } from '../../config/no-proxy.ts';
 import { PROXY_EXAMPLE, type ProxyConfig, type ProxyUrl, parseProxyUrl } from '../../config/proxy.ts';
 import { describeError } from '../../engine/errors.ts';

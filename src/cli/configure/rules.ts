@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { createLimits } from '../../checks/limits.ts';
+import { createLimits } from '../../checks/framework/limits.ts';
 import type { Config } from '../../config/schema.ts';
 import { toYaml } from '../../rules/yaml.ts';
 import { limitsNotice, withComments } from '../alerts/comments.ts';

@@ -1,11 +1,11 @@
-import { SUCCESS_RATIO } from '../../checks/recordings.ts';
+import { SUCCESS_RATIO } from '../../checks/framework/recordings.ts';
 import { whileAnyWorks } from '../../checks/watching/delivery.ts';
 import type { Config } from '../../config/schema.ts';
 import { alertFiles } from '../../rules/files.ts';
 import { renderRuleFiles } from '../../rules/render.ts';
 import { mapRules, type Rule, type RuleFile } from '../../rules/rule.ts';
 import { withMatcher } from '../../rules/scope.ts';
-import { withFrozenRecordings } from '../alerts/frozen.ts';
+import { withFrozenRecordings } from '../alerts/legacy-rules.ts';
 import { ruleSettingsOf } from '../alerts/rule-settings.ts';
 import { ownLabel } from './additions.ts';
 import { type Digest, formatDigest } from './digest.ts';

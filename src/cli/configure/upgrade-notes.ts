@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseDocument } from 'yaml';
-import { expressionsOf } from '../../checks/alert-inputs.ts';
+import { expressionsOf } from '../../checks/framework/alert-inputs.ts';
+import { RANK } from '../../checks/framework/recordings.ts';
 import { faults } from '../../checks/index.ts';
-import { RANK } from '../../checks/recordings.ts';
 import type { Config } from '../../config/schema.ts';
 import { loadWebConfig } from '../../http/web-config.ts';
 import { renderRules } from '../../rules/render.ts';

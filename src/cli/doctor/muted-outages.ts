@@ -1,5 +1,5 @@
 import { parse } from 'yaml';
-import { RANK } from '../../checks/recordings.ts';
+import { RANK } from '../../checks/framework/recordings.ts';
 import { loadHttpOptions } from '../../config/http-access.ts';
 import { type Config, clusterLabelOf } from '../../config/schema.ts';
 import type { AlertmanagerLink } from '../../delivery/alertmanager.ts';

@@ -1,4 +1,4 @@
-import type { VerdictState } from '../../checks/finding.ts';
+import type { VerdictState } from '../../checks/framework/finding.ts';
 import type { ErrorCode } from '../../engine/errors.ts';
 import type { JoinName } from '../../model/members/joins/misses.ts';
 import type { NextFailure } from '../../model/redundancy/next-failure/next-failure.ts';

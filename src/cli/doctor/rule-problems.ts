@@ -1,4 +1,4 @@
-import { createLimits, delayKey } from '../../checks/limits.ts';
+import { createLimits, delayKey } from '../../checks/framework/limits.ts';
 import { loadHttpOptions } from '../../config/http-access.ts';
 import type { Config } from '../../config/schema.ts';
 import { clusterLabelOf } from '../../config/schema.ts';

@@ -1,4 +1,4 @@
-import { enumerate } from '../../checks/finding.ts';
+import { enumerate } from '../../checks/framework/finding.ts';
 import { type JoinName, joinDescriptions } from '../../model/members/joins/misses.ts';
 import type { NextFailure } from '../../model/redundancy/next-failure/next-failure.ts';
 import {

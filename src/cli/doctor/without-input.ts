@@ -1,4 +1,4 @@
-import { type MetricNames, readsFamily } from '../../checks/metric-names.ts';
+import { type MetricNames, readsFamily } from '../../checks/framework/metric-names.ts';
 import { listAt } from '../../engine/list-at.ts';
 import type { SourceSettings } from '../../engine/source.ts';
 import type { InsightResult } from '../../insights/run-insight.ts';

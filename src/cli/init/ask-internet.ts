@@ -1,4 +1,4 @@
-import { withoutDefaultProject } from '../../checks/lone-project.ts';
+import { withoutDefaultProject } from '../../checks/framework/lone-project.ts';
 import { describeError } from '../../engine/errors.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { describeUnmonitored, listInternetResults } from '../../model/probes/internet.ts';

@@ -1,4 +1,4 @@
-import { enumerate } from '../../checks/finding.ts';
+import { enumerate } from '../../checks/framework/finding.ts';
 import { resolvePaths } from '../../config/file-paths.ts';
 import { parseNoProxyEntry, splitNoProxy } from '../../config/no-proxy.ts';
 import { notifyConfig } from '../../config/notify.ts';

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
-import { enumerate } from '../../checks/finding.ts';
-import { withoutDefaultProject } from '../../checks/lone-project.ts';
+import { enumerate } from '../../checks/framework/finding.ts';
+import { withoutDefaultProject } from '../../checks/framework/lone-project.ts';
 import { bracketIPv6, stripBrackets } from '../../engine/brackets.ts';
 import { describeError } from '../../engine/errors.ts';
 import { WebUrl } from '../../protocols/http/web-url.ts';

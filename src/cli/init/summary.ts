@@ -1,5 +1,5 @@
 import { dirname } from 'node:path';
-import { enumerate, plural } from '../../checks/finding.ts';
+import { enumerate, plural } from '../../checks/framework/finding.ts';
 import type { AccessConfig } from '../../config/http-access.ts';
 import type { Config } from '../../config/schema.ts';
 import { type Layer, listLayersOf } from '../../model/watching/layers.ts';

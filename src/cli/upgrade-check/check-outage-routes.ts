@@ -1,5 +1,5 @@
 import { parse } from 'yaml';
-import { enumerate } from '../../checks/finding.ts';
+import { enumerate } from '../../checks/framework/finding.ts';
 import { ownLabel } from '../configure/additions.ts';
 import { listIntegrations } from '../rehearse/integrations.ts';
 import { type Change, mergeAdditions } from './check-alertmanager.ts';

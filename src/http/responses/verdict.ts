@@ -1,4 +1,4 @@
-import type { DatedFinding } from '../../checks/finding.ts';
+import type { DatedFinding } from '../../checks/framework/finding.ts';
 import type { Incident } from '../../verdict/incidents/incidents.ts';
 import type { PartVerdict, Verdict } from '../../verdict/incidents/verdict.ts';
 

@@ -1,4 +1,4 @@
-import { type DatedFinding, type FindingId, findingKey, mutedUntilOf } from '../../checks/finding.ts';
+import { type DatedFinding, type FindingId, findingKey, mutedUntilOf } from '../../checks/framework/finding.ts';
 import { isWorseThanCause } from '../../verdict/findings/relate-findings.ts';
 import { isOutageIncident } from '../../verdict/incidents/incidents.ts';
 import type { Acceptance } from '../../verdict/silences/acceptances/acceptance.ts';

@@ -1,4 +1,4 @@
-import { type DatedFinding, findingKey } from '../../checks/finding.ts';
+import { type DatedFinding, findingKey } from '../../checks/framework/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { inWordsOf } from '../../report/words.ts';
 import { type Acceptance, isFaultOf } from '../../verdict/silences/acceptances/acceptance.ts';

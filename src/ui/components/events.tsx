@@ -1,4 +1,4 @@
-import { plural } from '../../checks/finding.ts';
+import { plural } from '../../checks/framework/finding.ts';
 import type { SystemEvent } from '../../model/events/event.ts';
 import { eventLevels } from '../../model/events/event.ts';
 import { instancesByName } from '../../model/instances/index-of-instances.ts';

@@ -1,5 +1,5 @@
-import type { DatedFinding } from '../../checks/finding.ts';
-import { affectsState, findingKey, titleOf } from '../../checks/finding.ts';
+import type { DatedFinding } from '../../checks/framework/finding.ts';
+import { affectsState, findingKey, titleOf } from '../../checks/framework/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { formatDuration } from '../../usage/format.ts';
 import { lookOf } from '../../verdict/incidents/states/looks.ts';

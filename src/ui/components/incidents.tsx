@@ -1,4 +1,4 @@
-import { capitalized, enumerate, plural } from '../../checks/finding.ts';
+import { capitalized, enumerate, plural } from '../../checks/framework/finding.ts';
 import { isChangeByUser } from '../../model/events/lxd.ts';
 import { eventsOfIncident } from '../../verdict/events/relations.ts';
 import type { Incident } from '../../verdict/incidents/incidents.ts';

@@ -1,5 +1,5 @@
-import type { DatedFinding } from '../../checks/finding.ts';
-import { findingKey } from '../../checks/finding.ts';
+import type { DatedFinding } from '../../checks/framework/finding.ts';
+import { findingKey } from '../../checks/framework/finding.ts';
 import { probeTitle } from '../../checks/probes/titles.ts';
 import { stepsToAddress, stepsToInstance } from '../../model/network/paths/from-client.ts';
 import type { Step, StepState } from '../../model/network/paths/path.ts';

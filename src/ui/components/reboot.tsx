@@ -1,4 +1,4 @@
-import { capitalized, enumerate, plural } from '../../checks/finding.ts';
+import { capitalized, enumerate, plural } from '../../checks/framework/finding.ts';
 import { membersByName } from '../../model/members/index-of-members.ts';
 import type { Preflight } from '../../preflight/preflight.ts';
 import { inWordsOf } from '../../report/words.ts';

@@ -1,5 +1,5 @@
 import { overlapMs, type Period } from '../../archive/calendar.ts';
-import { plural } from '../../checks/finding.ts';
+import { plural } from '../../checks/framework/finding.ts';
 import { formatDuration, formatTime } from '../../usage/format.ts';
 import type { Span } from '../../verdict/history/history.ts';
 import { lookOf, rankOfLook } from '../../verdict/incidents/states/looks.ts';

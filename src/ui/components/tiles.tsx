@@ -1,4 +1,4 @@
-import { plural } from '../../checks/finding.ts';
+import { plural } from '../../checks/framework/finding.ts';
 import { devicesOf, fastestFan, hottestCelsius } from '../../model/hardware/sensors/sensors.ts';
 import { hostMemories } from '../../model/members/host-memory.ts';
 import { hostSizes, systemDisksOf } from '../../model/members/hosts.ts';

@@ -8,7 +8,7 @@ import {
   uptimePercent,
 } from '../../archive/uptime.ts';
 import { UPTIME_DAYS } from '../../archive/uptime-recorder.ts';
-import { plural } from '../../checks/finding.ts';
+import { plural } from '../../checks/framework/finding.ts';
 import { DAY_MS, MINUTE_MS } from '../../engine/units.ts';
 import { describeNoData, formatDate, formatUptime } from '../../report/words.ts';
 import { formatDuration } from '../../usage/format.ts';

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
-import type { DatedFinding } from '../../checks/finding.ts';
-import { capitalized, enumerate, plural } from '../../checks/finding.ts';
+import type { DatedFinding } from '../../checks/framework/finding.ts';
+import { capitalized, enumerate, plural } from '../../checks/framework/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { nameWithBay } from '../../model/hardware/drives/drives.ts';
 import { drivesNotVerified } from '../../model/hardware/drives/health.ts';

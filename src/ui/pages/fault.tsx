@@ -1,5 +1,5 @@
-import { hasFindings, listAlertSeries } from '../../checks/alert-series.ts';
-import type { DatedFinding } from '../../checks/finding.ts';
+import { hasFindings, listAlertSeries } from '../../checks/framework/alert-series.ts';
+import type { DatedFinding } from '../../checks/framework/finding.ts';
 import { faultsByName } from '../../checks/index.ts';
 import { Alerts } from '../components/alerts.tsx';
 import { Link } from '../components/basics.tsx';

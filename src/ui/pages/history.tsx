@@ -1,6 +1,6 @@
 import { KEPT_MS } from '../../archive/journal.ts';
 import type { Subject } from '../../archive/uptime.ts';
-import { capitalized } from '../../checks/finding.ts';
+import { capitalized } from '../../checks/framework/finding.ts';
 import { knownList } from '../../model/known-list.ts';
 import { inWordsOf } from '../../report/words.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';

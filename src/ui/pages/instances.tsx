@@ -1,4 +1,4 @@
-import { type Finding, plural } from '../../checks/finding.ts';
+import { type Finding, plural } from '../../checks/framework/finding.ts';
 import { instanceName, knownInstances } from '../../model/instances/index-of-instances.ts';
 import { lacksAgent, usableMemory } from '../../model/instances/machines.ts';
 import { listCopies } from '../../model/instances/upkeep.ts';

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { capitalized } from '../../checks/finding.ts';
+import { capitalized } from '../../checks/framework/finding.ts';
 import type { Look } from '../../verdict/incidents/states/looks.ts';
 import { Card, markedLine } from '../components/basics.tsx';
 import { Faults } from '../components/findings.tsx';

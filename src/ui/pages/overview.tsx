@@ -1,4 +1,4 @@
-import { plural } from '../../checks/finding.ts';
+import { plural } from '../../checks/framework/finding.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { toleratedFailures } from '../../model/redundancy/services/rows.ts';
 import { formatCount, formatDuration, isShownAsZero } from '../../usage/format.ts';

@@ -1,6 +1,6 @@
 import { lastDays } from '../../archive/calendar.ts';
 import { UPTIME_DAYS } from '../../archive/uptime-recorder.ts';
-import { enumerate, plural } from '../../checks/finding.ts';
+import { enumerate, plural } from '../../checks/framework/finding.ts';
 import { probeTitle } from '../../checks/probes/titles.ts';
 import type { SourceSettings } from '../../engine/source.ts';
 import { listInternetResults } from '../../model/probes/internet.ts';

@@ -1,4 +1,4 @@
-import { capitalized } from '../../checks/finding.ts';
+import { capitalized } from '../../checks/framework/finding.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { Alerts } from '../components/alerts.tsx';
 import { Card, Empty, joined, Link, State } from '../components/basics.tsx';

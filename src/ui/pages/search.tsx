@@ -1,4 +1,4 @@
-import { plural } from '../../checks/finding.ts';
+import { plural } from '../../checks/framework/finding.ts';
 import { faults } from '../../checks/index.ts';
 import { instanceName } from '../../model/instances/index-of-instances.ts';
 import { thingOf } from '../../model/things.ts';

@@ -1,4 +1,4 @@
-import { type DatedFinding, plural } from '../../checks/finding.ts';
+import { type DatedFinding, plural } from '../../checks/framework/finding.ts';
 import { viewCluster } from '../../model/cluster-view.ts';
 import { listRebootNeeds } from '../../model/instances/upkeep.ts';
 import { hostMemories } from '../../model/members/host-memory.ts';

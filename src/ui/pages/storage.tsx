@@ -1,4 +1,4 @@
-import { plural } from '../../checks/finding.ts';
+import { plural } from '../../checks/framework/finding.ts';
 import { isUnknownList } from '../../model/known-list.ts';
 import { mayHoldData } from '../../model/storage/ceph-layout.ts';
 import { thingOf } from '../../model/things.ts';

@@ -1,5 +1,5 @@
-import type { DatedFinding } from '../../checks/finding.ts';
-import { affectsState } from '../../checks/finding.ts';
+import type { DatedFinding } from '../../checks/framework/finding.ts';
+import { affectsState } from '../../checks/framework/finding.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { opaqueThing } from '../../model/things.ts';
 import { lookOf, worstLook } from '../../verdict/incidents/states/looks.ts';

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import type { DatedFinding } from '../../checks/finding.ts';
+import type { DatedFinding } from '../../checks/framework/finding.ts';
 import type { Drive } from '../../model/hardware/drives/drives.ts';
 import { lacksWear, listDrives, wearOf } from '../../model/hardware/drives/drives.ts';
 import { whyUnverified } from '../../model/hardware/drives/health.ts';

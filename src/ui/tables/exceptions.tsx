@@ -1,4 +1,4 @@
-import { describeExceptions, type Exception } from '../../checks/describe-exceptions.ts';
+import { describeExceptions, type Exception } from '../../checks/framework/describe-exceptions.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { State } from '../components/basics.tsx';
 import { type Column, Table } from '../components/table.tsx';

@@ -1,4 +1,4 @@
-import { capitalized } from '../../checks/finding.ts';
+import { capitalized } from '../../checks/framework/finding.ts';
 import type { Thing } from '../../model/things.ts';
 import { nameColumn, serverColumn, stateColumn } from '../components/columns.tsx';
 import { Table } from '../components/table.tsx';

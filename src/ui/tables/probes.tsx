@@ -1,5 +1,5 @@
 import type { Subject } from '../../archive/uptime.ts';
-import { enumerate } from '../../checks/finding.ts';
+import { enumerate } from '../../checks/framework/finding.ts';
 import { instanceName } from '../../model/instances/index-of-instances.ts';
 import {
   excuseOf,

@@ -1,4 +1,4 @@
-import { plural } from '../../checks/finding.ts';
+import { plural } from '../../checks/framework/finding.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { isRunning, viewCluster } from '../../model/cluster-view.ts';

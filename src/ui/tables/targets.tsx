@@ -1,4 +1,4 @@
-import { plural } from '../../checks/finding.ts';
+import { plural } from '../../checks/framework/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { countSeries, isUnexpected } from '../../engine/snapshot.ts';
 import type { TargetView } from '../../engine/target.ts';

@@ -1,6 +1,6 @@
-import type { AlertSeries } from '../../checks/alert-series.ts';
-import { listAlertSeries } from '../../checks/alert-series.ts';
-import { type DatedFinding, titleOf } from '../../checks/finding.ts';
+import type { AlertSeries } from '../../checks/framework/alert-series.ts';
+import { listAlertSeries } from '../../checks/framework/alert-series.ts';
+import { type DatedFinding, titleOf } from '../../checks/framework/finding.ts';
 import { plainText } from '../../engine/plain-text.ts';
 import type { Incident } from '../incidents/incidents.ts';
 import type { Evaluation } from '../records.ts';

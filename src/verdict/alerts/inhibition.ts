@@ -1,6 +1,6 @@
-import { hasFindings } from '../../checks/alert-series.ts';
-import type { FaultDefinition } from '../../checks/definition.ts';
-import { affectsState, type DatedFinding, findingKey } from '../../checks/finding.ts';
+import { hasFindings } from '../../checks/framework/alert-series.ts';
+import type { FaultDefinition } from '../../checks/framework/definition.ts';
+import { affectsState, type DatedFinding, findingKey } from '../../checks/framework/finding.ts';
 import { absenceAlerts } from '../../checks/members/absence.ts';
 import { timing } from '../../model/timing.ts';
 import type { OutageSeverity } from '../outages/outage.ts';

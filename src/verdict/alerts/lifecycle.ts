@@ -1,5 +1,5 @@
-import type { CheckInput } from '../../checks/check.ts';
-import { type DatedFinding, mutedUntilOf } from '../../checks/finding.ts';
+import type { CheckInput } from '../../checks/framework/check.ts';
+import { type DatedFinding, mutedUntilOf } from '../../checks/framework/finding.ts';
 import { durationMsOf, MINUTE_MS } from '../../engine/units.ts';
 import { timing } from '../../model/timing.ts';
 import type { OutageSeverity } from '../outages/outage.ts';

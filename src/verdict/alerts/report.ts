@@ -1,5 +1,5 @@
-import { sourcesOfAlert } from '../../checks/alert-inputs.ts';
-import { findingKey } from '../../checks/finding.ts';
+import { sourcesOfAlert } from '../../checks/framework/alert-inputs.ts';
+import { findingKey } from '../../checks/framework/finding.ts';
 import { timing } from '../../model/timing.ts';
 import { isOpen, type Outage } from '../outages/outage.ts';
 import type { Evaluation } from '../records.ts';

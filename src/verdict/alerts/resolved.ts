@@ -1,5 +1,5 @@
-import { identityOf } from '../../checks/alert-series.ts';
-import type { DatedFinding } from '../../checks/finding.ts';
+import { identityOf } from '../../checks/framework/alert-series.ts';
+import type { DatedFinding } from '../../checks/framework/finding.ts';
 import { timing } from '../../model/timing.ts';
 import { type EndReason, EndReasons } from '../end-reasons.ts';
 import type { Evaluation } from '../records.ts';

@@ -5,10 +5,10 @@ import {
   listAlertSeries,
   preferOwn,
   seriesOfFindings,
-} from '../../checks/alert-series.ts';
-import type { CheckInput } from '../../checks/check.ts';
-import type { FaultDefinition, RuleFileName } from '../../checks/definition.ts';
-import { type DatedFinding, mutedUntilOf } from '../../checks/finding.ts';
+} from '../../checks/framework/alert-series.ts';
+import type { CheckInput } from '../../checks/framework/check.ts';
+import type { FaultDefinition, RuleFileName } from '../../checks/framework/definition.ts';
+import { type DatedFinding, mutedUntilOf } from '../../checks/framework/finding.ts';
 import { faultsByName } from '../../checks/index.ts';
 import { timing } from '../../model/timing.ts';
 import { hasUnreadTargets } from '../startup.ts';

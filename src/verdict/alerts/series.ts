@@ -1,7 +1,7 @@
-import { type AlertSeries, hasFindings, labelNamesOf } from '../../checks/alert-series.ts';
-import type { CheckInput } from '../../checks/check.ts';
-import type { FaultDefinition } from '../../checks/definition.ts';
-import { type DatedFinding, type Labels, labelSetsOf, mutedUntilOf } from '../../checks/finding.ts';
+import { type AlertSeries, hasFindings, labelNamesOf } from '../../checks/framework/alert-series.ts';
+import type { CheckInput } from '../../checks/framework/check.ts';
+import type { FaultDefinition } from '../../checks/framework/definition.ts';
+import { type DatedFinding, type Labels, labelSetsOf, mutedUntilOf } from '../../checks/framework/finding.ts';
 import { faults } from '../../checks/index.ts';
 import { groupBy } from '../../engine/list-at.ts';
 

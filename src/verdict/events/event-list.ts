@@ -1,5 +1,5 @@
 import type { Logger } from 'pino';
-import type { DatedFinding } from '../../checks/finding.ts';
+import type { DatedFinding } from '../../checks/framework/finding.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import type { SystemEvent } from '../../model/events/event.ts';
 import { trackFailedStarts, withFailedStarts } from '../../model/events/failed-starts.ts';

@@ -1,4 +1,4 @@
-import type { DatedFinding } from '../../checks/finding.ts';
+import type { DatedFinding } from '../../checks/framework/finding.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { DAY_MS } from '../../engine/units.ts';
 import type { SystemEvent } from '../../model/events/event.ts';

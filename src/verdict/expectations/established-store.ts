@@ -1,4 +1,4 @@
-import type { CheckInput } from '../../checks/check.ts';
+import type { CheckInput } from '../../checks/framework/check.ts';
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { type Memory, rememberNames } from '../../engine/memory.ts';
 import { isRunning } from '../../model/cluster-view.ts';

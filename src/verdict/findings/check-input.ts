@@ -1,8 +1,8 @@
 import type { z } from 'zod';
-import type { CheckInput } from '../../checks/check.ts';
-import { advanceCounts } from '../../checks/counts.ts';
+import type { CheckInput } from '../../checks/framework/check.ts';
+import { advanceCounts } from '../../checks/framework/counts.ts';
+import type { Limits } from '../../checks/framework/template.ts';
 import { counters } from '../../checks/index.ts';
-import type { Limits } from '../../checks/template.ts';
 import { toWatchedTarget } from '../../checks/watching/targets.ts';
 import type { ConfiguredInsight } from '../../config/load.ts';
 import type { LayerName } from '../../config/not-monitored.ts';

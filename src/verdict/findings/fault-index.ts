@@ -1,7 +1,7 @@
-import { expressionsOf, sourcesOf, sourcesOfAlert } from '../../checks/alert-inputs.ts';
-import type { FaultDefinition } from '../../checks/definition.ts';
+import { expressionsOf, sourcesOf, sourcesOfAlert } from '../../checks/framework/alert-inputs.ts';
+import type { FaultDefinition } from '../../checks/framework/definition.ts';
+import { type MetricNames, metricNamesIn } from '../../checks/framework/metric-names.ts';
 import { faults as allFaults } from '../../checks/index.ts';
-import { type MetricNames, metricNamesIn } from '../../checks/metric-names.ts';
 import type { InputName } from '../../model/watching/not-verified/item.ts';
 import type { Feature } from '../../model/watching/not-verified/setup.ts';
 

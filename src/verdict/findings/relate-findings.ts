@@ -1,7 +1,7 @@
-import { findCauses } from '../../checks/causes.ts';
-import { type DatedFinding, type FindingId, findingKey, isCritical, isWorse } from '../../checks/finding.ts';
+import { findCauses } from '../../checks/framework/causes.ts';
+import { type DatedFinding, type FindingId, findingKey, isCritical, isWorse } from '../../checks/framework/finding.ts';
+import type { Limits } from '../../checks/framework/template.ts';
 import { findEarlierFaults } from '../../checks/members/earlier-faults.ts';
-import type { Limits } from '../../checks/template.ts';
 import { type AcceptanceList, covers } from '../silences/acceptances/acceptance.ts';
 import type { WorkScope } from '../silences/planned-work/work-scope.ts';
 

@@ -1,5 +1,5 @@
-import type { DatedFinding, Finding } from '../../checks/finding.ts';
-import { affectsState, findingKey, isAbsence, isWorse, lacksCollector } from '../../checks/finding.ts';
+import type { DatedFinding, Finding } from '../../checks/framework/finding.ts';
+import { affectsState, findingKey, isAbsence, isWorse, lacksCollector } from '../../checks/framework/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { merge } from '../../engine/merge.ts';
 import { timing } from '../../model/timing.ts';

@@ -1,6 +1,6 @@
 import type { Logger } from 'pino';
 import * as z from 'zod';
-import { verdictStates } from '../../checks/finding.ts';
+import { verdictStates } from '../../checks/framework/finding.ts';
 import { clusterParts } from '../../engine/cluster-part.ts';
 import { StateFile, type StateFormat } from '../store/state-file.ts';
 import { losses } from './affected.ts';

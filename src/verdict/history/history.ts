@@ -1,4 +1,4 @@
-import type { DatedFinding, VerdictState } from '../../checks/finding.ts';
+import type { DatedFinding, VerdictState } from '../../checks/framework/finding.ts';
 import type { ClusterPart } from '../../engine/cluster-part.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { isLostInstance } from '../incidents/states/availability.ts';

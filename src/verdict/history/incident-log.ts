@@ -1,5 +1,5 @@
 import { unite } from '../../archive/calendar.ts';
-import { type DatedFinding, findingKey, isAbsence, isWorse } from '../../checks/finding.ts';
+import { type DatedFinding, findingKey, isAbsence, isWorse } from '../../checks/framework/finding.ts';
 import { faultsByName } from '../../checks/index.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { DAY_MS } from '../../engine/units.ts';

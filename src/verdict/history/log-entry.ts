@@ -1,5 +1,5 @@
 import { type Period, unite } from '../../archive/calendar.ts';
-import type { VerdictState } from '../../checks/finding.ts';
+import type { VerdictState } from '../../checks/framework/finding.ts';
 import { timing } from '../../model/timing.ts';
 import type { Affected } from './affected.ts';
 import type { Interval } from './intervals.ts';

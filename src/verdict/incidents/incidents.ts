@@ -1,4 +1,11 @@
-import { affectsState, type DatedFinding, findingKey, rankOf, type VerdictState, worst } from '../../checks/finding.ts';
+import {
+  affectsState,
+  type DatedFinding,
+  findingKey,
+  rankOf,
+  type VerdictState,
+  worst,
+} from '../../checks/framework/finding.ts';
 import type { ClusterPart } from '../../engine/cluster-part.ts';
 import { groupBy, listAt } from '../../engine/list-at.ts';
 import { idsOfWholes } from '../../model/things.ts';

@@ -1,4 +1,4 @@
-import { type VerdictState, verdictStates } from '../../checks/finding.ts';
+import { type VerdictState, verdictStates } from '../../checks/framework/finding.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { knownInstances } from '../../model/instances/index-of-instances.ts';
 import { membersByName } from '../../model/members/index-of-members.ts';

@@ -1,4 +1,4 @@
-import { type DatedFinding, isAbsence, lacksCollector, type VerdictState } from '../../checks/finding.ts';
+import { type DatedFinding, isAbsence, lacksCollector, type VerdictState } from '../../checks/framework/finding.ts';
 import { faultsByName } from '../../checks/index.ts';
 import { isOutage } from '../text/clauses.ts';
 import type { IncidentParts } from '../text/description.ts';

@@ -1,5 +1,5 @@
-import type { CheckInput } from '../../checks/check.ts';
-import type { Evidence } from '../../checks/evidence.ts';
+import type { CheckInput } from '../../checks/framework/check.ts';
+import type { Evidence } from '../../checks/framework/evidence.ts';
 import {
   affectsState,
   capitalized,
@@ -9,7 +9,7 @@ import {
   stateOf,
   type VerdictState,
   worst,
-} from '../../checks/finding.ts';
+} from '../../checks/framework/finding.ts';
 import { findFaults } from '../../checks/index.ts';
 import { partsOfSource } from '../../checks/watching/targets.ts';
 import { type ClusterPart, clusterParts } from '../../engine/cluster-part.ts';

@@ -1,4 +1,4 @@
-import type { DatedFinding } from '../../checks/finding.ts';
+import type { DatedFinding } from '../../checks/framework/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { findingsOf, type Verdict } from '../incidents/verdict.ts';
 import type { Candidate } from './match.ts';

@@ -1,5 +1,5 @@
-import type { CheckInput } from '../../checks/check.ts';
-import type { DatedFinding } from '../../checks/finding.ts';
+import type { CheckInput } from '../../checks/framework/check.ts';
+import type { DatedFinding } from '../../checks/framework/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { knownInstances } from '../../model/instances/index-of-instances.ts';

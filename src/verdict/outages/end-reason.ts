@@ -1,4 +1,4 @@
-import { type DatedFinding, mutedUntilOf } from '../../checks/finding.ts';
+import { type DatedFinding, mutedUntilOf } from '../../checks/framework/finding.ts';
 import { EndReasons } from '../end-reasons.ts';
 import { isServerTrigger } from '../incidents/urgency.ts';
 import type { Verdict } from '../incidents/verdict.ts';

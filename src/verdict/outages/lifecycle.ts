@@ -1,5 +1,5 @@
-import type { AlertSeries } from '../../checks/alert-series.ts';
-import { type DatedFinding, isAbsence } from '../../checks/finding.ts';
+import type { AlertSeries } from '../../checks/framework/alert-series.ts';
+import { type DatedFinding, isAbsence } from '../../checks/framework/finding.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { timing } from '../../model/timing.ts';
 import { isUrgent } from '../incidents/urgency.ts';

@@ -1,4 +1,4 @@
-import type { DatedFinding } from '../../checks/finding.ts';
+import type { DatedFinding } from '../../checks/framework/finding.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { thingId } from '../../model/things.ts';
 import { timing } from '../../model/timing.ts';

@@ -1,4 +1,4 @@
-import type { DatedFinding } from '../../checks/finding.ts';
+import type { DatedFinding } from '../../checks/framework/finding.ts';
 import { timing } from '../../model/timing.ts';
 import type { EndReason } from '../end-reasons.ts';
 import type { OutageTexts } from '../text/outage-texts.ts';

@@ -1,6 +1,6 @@
-import type { AlertSeries } from '../../checks/alert-series.ts';
-import type { CheckInput } from '../../checks/check.ts';
-import type { DatedFinding } from '../../checks/finding.ts';
+import type { AlertSeries } from '../../checks/framework/alert-series.ts';
+import type { CheckInput } from '../../checks/framework/check.ts';
+import type { DatedFinding } from '../../checks/framework/finding.ts';
 import { timing } from '../../model/timing.ts';
 import { findingsOf } from '../incidents/verdict.ts';
 import type { Evaluation } from '../records.ts';

@@ -1,5 +1,5 @@
-import type { CheckInput } from '../../checks/check.ts';
-import { type DatedFinding, enumerate } from '../../checks/finding.ts';
+import type { CheckInput } from '../../checks/framework/check.ts';
+import { type DatedFinding, enumerate } from '../../checks/framework/finding.ts';
 import { lxdTargetsOf, refuses, rememberedMembers } from '../../checks/watching/silent-servers.ts';
 import { thingId } from '../../model/things.ts';
 import { isServerTrigger } from '../incidents/urgency.ts';

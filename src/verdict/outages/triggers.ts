@@ -1,8 +1,8 @@
-import { type AlertSeries, hasFindings } from '../../checks/alert-series.ts';
-import type { CheckInput } from '../../checks/check.ts';
-import type { DatedFinding } from '../../checks/finding.ts';
+import { type AlertSeries, hasFindings } from '../../checks/framework/alert-series.ts';
+import type { CheckInput } from '../../checks/framework/check.ts';
+import type { DatedFinding } from '../../checks/framework/finding.ts';
+import type { Limits } from '../../checks/framework/template.ts';
 import { faultsByName } from '../../checks/index.ts';
-import type { Limits } from '../../checks/template.ts';
 import { listAt } from '../../engine/list-at.ts';
 import { durationMsOf } from '../../engine/units.ts';
 import { instanceName } from '../../model/instances/index-of-instances.ts';

@@ -1,5 +1,5 @@
 import type { Logger } from 'pino';
-import { affectsState } from '../../checks/finding.ts';
+import { affectsState } from '../../checks/framework/finding.ts';
 import { HOUR_MS, MINUTE_MS } from '../../engine/units.ts';
 import { findingsOf } from '../incidents/verdict.ts';
 import { StateFile, type StateFormat } from './state-file.ts';

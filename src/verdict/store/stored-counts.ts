@@ -1,5 +1,12 @@
-import { type Count, type Counter, type Counts, countsOf, idOfCount, shiftCount } from '../../checks/counts.ts';
-import type { DatedFinding } from '../../checks/finding.ts';
+import {
+  type Count,
+  type Counter,
+  type Counts,
+  countsOf,
+  idOfCount,
+  shiftCount,
+} from '../../checks/framework/counts.ts';
+import type { DatedFinding } from '../../checks/framework/finding.ts';
 import { faults, faultsByName } from '../../checks/index.ts';
 import type { StoredCount } from './verdict-format.ts';
 

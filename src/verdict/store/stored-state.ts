@@ -1,4 +1,4 @@
-import type { DatedFinding } from '../../checks/finding.ts';
+import type { DatedFinding } from '../../checks/framework/finding.ts';
 import { faultsByName } from '../../checks/index.ts';
 import { HOUR_MS } from '../../engine/units.ts';
 import { timing } from '../../model/timing.ts';

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { type DatedFinding, findingStates, verdictStates } from '../../checks/finding.ts';
+import { type DatedFinding, findingStates, verdictStates } from '../../checks/framework/finding.ts';
 import { clusterParts } from '../../engine/cluster-part.ts';
 import { opaqueThing } from '../../model/things.ts';
 import { type EndReason, endReasons } from '../end-reasons.ts';

@@ -1,4 +1,4 @@
-import type { DatedFinding } from '../../checks/finding.ts';
+import type { DatedFinding } from '../../checks/framework/finding.ts';
 import { fillIn } from '../../checks/index.ts';
 import type { IncidentParts } from './description.ts';
 

@@ -1,7 +1,7 @@
-import { sourcesOfAlert } from '../../checks/alert-inputs.ts';
-import { hasFindings } from '../../checks/alert-series.ts';
-import type { CheckInput } from '../../checks/check.ts';
-import { capitalized } from '../../checks/finding.ts';
+import { sourcesOfAlert } from '../../checks/framework/alert-inputs.ts';
+import { hasFindings } from '../../checks/framework/alert-series.ts';
+import type { CheckInput } from '../../checks/framework/check.ts';
+import { capitalized } from '../../checks/framework/finding.ts';
 import { faultsByName } from '../../checks/index.ts';
 import { plainText } from '../../engine/plain-text.ts';
 import type { ActiveAlert } from '../../model/watching/delivery.ts';

@@ -1,5 +1,5 @@
-import { UNCONFIRMED } from '../../checks/confirmation.ts';
-import { enumerate, type Finding, titleOf } from '../../checks/finding.ts';
+import { UNCONFIRMED } from '../../checks/framework/confirmation.ts';
+import { enumerate, type Finding, titleOf } from '../../checks/framework/finding.ts';
 import { groupBy } from '../../engine/list-at.ts';
 
 type Findings = readonly Finding[];

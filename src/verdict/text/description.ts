@@ -1,6 +1,13 @@
-import { type DatedFinding, enumerate, type Finding, lacksCollector, plural, titleOf } from '../../checks/finding.ts';
+import {
+  type DatedFinding,
+  enumerate,
+  type Finding,
+  lacksCollector,
+  plural,
+  titleOf,
+} from '../../checks/framework/finding.ts';
+import { withoutDefaultProject } from '../../checks/framework/lone-project.ts';
 import { faultsByName, fillIn } from '../../checks/index.ts';
-import { withoutDefaultProject } from '../../checks/lone-project.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import type { StepKind } from '../../model/network/paths/path.ts';
 import { timing } from '../../model/timing.ts';

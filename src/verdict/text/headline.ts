@@ -1,5 +1,5 @@
-import type { CheckInput } from '../../checks/check.ts';
-import { enumerate, type FindingState, plural, type VerdictState } from '../../checks/finding.ts';
+import type { CheckInput } from '../../checks/framework/check.ts';
+import { enumerate, type FindingState, plural, type VerdictState } from '../../checks/framework/finding.ts';
 import type { Incident } from '../incidents/incidents.ts';
 import type { InstanceCounts } from '../incidents/states/counts.ts';
 

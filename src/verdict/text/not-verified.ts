@@ -1,8 +1,8 @@
-import { sourcesOf } from '../../checks/alert-inputs.ts';
-import type { CheckInput, WatchedTarget } from '../../checks/check.ts';
-import type { FaultDefinition } from '../../checks/definition.ts';
-import { describeExceptions } from '../../checks/describe-exceptions.ts';
-import { enumerate, plural } from '../../checks/finding.ts';
+import { sourcesOf } from '../../checks/framework/alert-inputs.ts';
+import type { CheckInput, WatchedTarget } from '../../checks/framework/check.ts';
+import type { FaultDefinition } from '../../checks/framework/definition.ts';
+import { describeExceptions } from '../../checks/framework/describe-exceptions.ts';
+import { enumerate, plural } from '../../checks/framework/finding.ts';
 import { faults as allFaults } from '../../checks/index.ts';
 import { groupBy } from '../../engine/list-at.ts';
 import { instanceName, knownInstances } from '../../model/instances/index-of-instances.ts';

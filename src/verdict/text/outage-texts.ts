@@ -1,4 +1,4 @@
-import { titleOf } from '../../checks/finding.ts';
+import { titleOf } from '../../checks/framework/finding.ts';
 import { faultsByName } from '../../checks/index.ts';
 import { plainText, shortenMiddle, systemMessage } from '../../engine/plain-text.ts';
 import type { Incident } from '../incidents/incidents.ts';

@@ -1,4 +1,4 @@
-import { enumerate, titleOf } from '../../checks/finding.ts';
+import { enumerate, titleOf } from '../../checks/framework/finding.ts';
 import type { Incident } from '../incidents/incidents.ts';
 import type { Availability } from '../incidents/states/availability.ts';
 

@@ -1,4 +1,4 @@
-import type { DatedFinding } from '../../../src/checks/finding.ts';
+import type { DatedFinding } from '../../../src/checks/framework/finding.ts';
 import { faultsByName } from '../../../src/checks/index.ts';
 import type { Incident } from '../../../src/verdict/incidents/incidents.ts';
 import type { Message } from './alertmanager.ts';

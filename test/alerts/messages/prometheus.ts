@@ -1,4 +1,4 @@
-import { createLimits, type LimitSettings } from '../../../src/checks/limits.ts';
+import { createLimits, type LimitSettings } from '../../../src/checks/framework/limits.ts';
 import { renderRules } from '../../../src/rules/render.ts';
 import { query } from '../replay/promtool.ts';
 import { familiesOfAlerts, inputsOf, rulesOf, rulesThatRead } from '../replay/rule-inputs.ts';

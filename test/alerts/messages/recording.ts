@@ -1,4 +1,4 @@
-import type { LimitSettings } from '../../../src/checks/limits.ts';
+import type { LimitSettings } from '../../../src/checks/framework/limits.ts';
 import type { RackState } from '../../../src/demo/state.ts';
 import type { Incident } from '../../../src/verdict/incidents/incidents.ts';
 import type { Setup } from '../../support/scenarios/setups.ts';

@@ -1,4 +1,4 @@
-import type { DatedFinding } from '../../../src/checks/finding.ts';
+import type { DatedFinding } from '../../../src/checks/framework/finding.ts';
 import type { Scenario } from '../../../src/demo/scenario.ts';
 import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import type { WatchedDemo } from '../../support/scenarios/watched-demo.ts';

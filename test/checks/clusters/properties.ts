@@ -1,7 +1,7 @@
 import fc, { type GeneratorValue } from 'fast-check';
-import type { WatchedTarget } from '../../../src/checks/check.ts';
-import type { DatedFinding } from '../../../src/checks/finding.ts';
-import { createLimits, defaultLimits } from '../../../src/checks/limits.ts';
+import type { WatchedTarget } from '../../../src/checks/framework/check.ts';
+import type { DatedFinding } from '../../../src/checks/framework/finding.ts';
+import { createLimits, defaultLimits } from '../../../src/checks/framework/limits.ts';
 import { listServices } from '../../../src/model/redundancy/services.ts';
 import { origins } from '../../../src/model/routing/announcements.ts';
 import { routeFaults } from '../../../src/model/routing/routes.ts';

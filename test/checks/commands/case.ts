@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { App } from '../../../src/app.ts';
-import { withCommand } from '../../../src/checks/commands.ts';
-import type { Finding } from '../../../src/checks/finding.ts';
+import { withCommand } from '../../../src/checks/framework/commands.ts';
+import type { Finding } from '../../../src/checks/framework/finding.ts';
 import { faultsByName } from '../../../src/checks/index.ts';
 import type { FaultName } from '../../../src/engine/fault-names.ts';
 import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
+import { openApp } from '../../preflight/watching.ts';
 import { until } from '../../support/labs/lab.ts';
-import { openApp } from '../../verdict/preflight/watching.ts';
 import { inputOf } from '../judging.ts';
 
 /** A rackwatch that watches a lab. */

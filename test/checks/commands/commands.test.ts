@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { withCommand } from '../../../src/checks/commands.ts';
-import type { Finding } from '../../../src/checks/finding.ts';
+import { withCommand } from '../../../src/checks/framework/commands.ts';
+import type { Finding } from '../../../src/checks/framework/finding.ts';
 import { faults, faultsByName } from '../../../src/checks/index.ts';
 import { thingOf } from '../../../src/model/things.ts';
 import { instance, lxd } from '../../verdict/small-cluster.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { createLimits } from '../../../src/checks/framework/limits.ts';
 import { faults } from '../../../src/checks/index.ts';
-import { createLimits } from '../../../src/checks/limits.ts';
 import { readCondition, thresholdsOf, withThresholds } from '../../../src/cli/alerts/conditions.ts';
 
 const listFailing = (isWrong: (condition: string, name: string) => boolean) =>

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { CheckInput } from '../../../src/checks/check.ts';
-import type { DatedFinding } from '../../../src/checks/finding.ts';
+import type { CheckInput } from '../../../src/checks/framework/check.ts';
+import type { DatedFinding } from '../../../src/checks/framework/finding.ts';
+import { createLimits } from '../../../src/checks/framework/limits.ts';
 import { faults } from '../../../src/checks/index.ts';
-import { createLimits } from '../../../src/checks/limits.ts';
 import { describeDelay } from '../../../src/cli/alerts/delays.ts';
 import { thingOf } from '../../../src/model/things.ts';
 import { type ActiveAlerts, listExposed, nextActiveAlerts } from '../../../src/verdict/alerts/lifecycle.ts';

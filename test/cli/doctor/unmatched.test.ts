@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { metricNamesIn } from '../../../src/checks/metric-names.ts';
+import { metricNamesIn } from '../../../src/checks/framework/metric-names.ts';
 import { readShippedAlerts } from '../../../src/cli/alerts/shipped-alerts.ts';
 import { alertsOnDroppedFamilies } from '../../../src/cli/doctor/unmatched/families.ts';
 import { listUnmatched } from '../../../src/cli/doctor/unmatched/index.ts';

@@ -9,8 +9,8 @@ import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../src/engine/units.ts';
 import { toReportResponse } from '../../../src/http/responses/report.ts';
 import { weekAt } from '../../../src/report/weeks.ts';
 import { clusterWith, Serving } from '../../archive/serving.ts';
+import { cluster } from '../../checks/probes/cluster.ts';
 import { rowsOf, textOf } from '../../ui/render.ts';
-import { cluster } from '../../verdict/probes/cluster.ts';
 import { instance, lxd } from '../../verdict/small-cluster.ts';
 
 const up = clusterWith();

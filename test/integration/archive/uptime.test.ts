@@ -4,9 +4,9 @@ import { uptimePercent } from '../../../src/archive/uptime.ts';
 import { DAY_MS } from '../../../src/engine/units.ts';
 import type { LogEntry } from '../../../src/verdict/history/log-entry.ts';
 import { clusterWith, Serving } from '../../archive/serving.ts';
+import { cluster, PUBLIC } from '../../checks/probes/cluster.ts';
 import type { ObservedCluster } from '../../insights/targets.ts';
 import { rowsOf } from '../../ui/render.ts';
-import { cluster, PUBLIC } from '../../verdict/probes/cluster.ts';
 import { instance, lxd } from '../../verdict/small-cluster.ts';
 
 const down = clusterWith({ state: 'stopped' });

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import type { DatedFinding } from '../../../src/checks/finding.ts';
+import type { DatedFinding } from '../../../src/checks/framework/finding.ts';
 import { scenarioGroups } from '../../../src/demo/scenarios/index.ts';
 import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import { readAcceptances } from '../../../src/verdict/silences/acceptances/files.ts';

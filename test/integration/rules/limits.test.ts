@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { createLimits, type LimitSettings, limitsByKey } from '../../../src/checks/framework/limits.ts';
+import { durationInWords } from '../../../src/checks/framework/template.ts';
 import { faults } from '../../../src/checks/index.ts';
-import { createLimits, type LimitSettings, limitsByKey } from '../../../src/checks/limits.ts';
-import { durationInWords } from '../../../src/checks/template.ts';
 import { renderRules } from '../../../src/rules/render.ts';
 import type { Rule, RuleGroup } from '../../../src/rules/rule.ts';
 import { runCommand } from '../../cli/run-command.ts';

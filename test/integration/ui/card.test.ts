@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { withCommand } from '../../../src/checks/commands.ts';
-import type { FaultDefinition } from '../../../src/checks/definition.ts';
-import type { Finding } from '../../../src/checks/finding.ts';
+import { withCommand } from '../../../src/checks/framework/commands.ts';
+import type { FaultDefinition } from '../../../src/checks/framework/definition.ts';
+import type { Finding } from '../../../src/checks/framework/finding.ts';
 import { faultsByName } from '../../../src/checks/index.ts';
 import { thingOf } from '../../../src/model/things.ts';
 import { renderRules } from '../../../src/rules/render.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { isSeenWorking } from '../../../src/verdict/incidents/states/seen-working.ts';
+import { cluster, forward } from '../../checks/probes/cluster.ts';
 import { observe } from '../../verdict/events/observing.ts';
 import { guest, network } from '../../verdict/guests.ts';
-import { cluster, forward } from '../../verdict/probes/cluster.ts';
 
 interface Situation {
   readonly answers?: boolean;

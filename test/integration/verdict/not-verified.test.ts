@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { FaultDefinition } from '../../../src/checks/definition.ts';
+import type { FaultDefinition } from '../../../src/checks/framework/definition.ts';
 import { faults } from '../../../src/checks/index.ts';
 import { examine } from '../../../src/cli/doctor/examination.ts';
 import { askService } from '../../../src/cli/doctor/service.ts';

@@ -1,5 +1,5 @@
-import { labelNamesOf } from '../../../src/checks/alert-series.ts';
-import type { FaultDefinition } from '../../../src/checks/definition.ts';
+import { labelNamesOf } from '../../../src/checks/framework/alert-series.ts';
+import type { FaultDefinition } from '../../../src/checks/framework/definition.ts';
 import { faults } from '../../../src/checks/index.ts';
 import { groupBy } from '../../../src/engine/list-at.ts';
 import { alertsFolder, type LabelSet, type RuleTest, secondsOf, type TestFile } from '../../alerts/shipped.ts';

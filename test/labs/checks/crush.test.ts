@@ -5,9 +5,9 @@ import { expect, test } from 'vitest';
 import { groupBy } from '../../../src/engine/list-at.ts';
 import { ledgerOf } from '../../model/redundancy/services/ledger.ts';
 import { memberLosses } from '../../model/redundancy/survival/losses.ts';
+import { ask, ceph, lxd, member, osd, pool } from '../../preflight/asking.ts';
 import { describeLab } from '../../support/labs/lab.ts';
 import { temporaryFile } from '../../support/temporary.ts';
-import { ask, ceph, lxd, member, osd, pool } from '../../verdict/preflight/asking.ts';
 
 interface Layout {
   readonly size: number;

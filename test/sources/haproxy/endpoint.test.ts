@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { createServer, type RequestListener } from 'node:http';
 import { type AddressInfo, createServer as createTcpServer } from 'node:net';
 import { afterEach, describe, expect, test } from 'vitest';
-import type { CheckContext } from '../../../src/checks/check.ts';
+import type { CheckContext } from '../../../src/checks/framework/check.ts';
 import { haproxyFaults } from '../../../src/checks/services/haproxy.ts';
 import { factsView } from '../../../src/engine/insight.ts';
 import { listUnreported } from '../../../src/model/watching/unreported.ts';

@@ -1,4 +1,4 @@
-import type { VerdictState } from '../../../src/checks/finding.ts';
+import type { VerdictState } from '../../../src/checks/framework/finding.ts';
 import type { Scenario } from '../../../src/demo/scenario.ts';
 import type { ClusterPart } from '../../../src/engine/cluster-part.ts';
 

@@ -4,10 +4,10 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { App } from '../../../src/app.ts';
 import { type DemoRack, startDemoRack } from '../../../src/demo/index.ts';
 import { requiredCapabilities } from '../../../src/protocols/ceph-monitor/commands.ts';
+import { askAfterRead, openApp } from '../../preflight/watching.ts';
 import * as lab from '../../support/labs/ceph.ts';
 import { describeLab, run, until } from '../../support/labs/lab.ts';
 import { slowdown } from '../../support/labs/slowdown.ts';
-import { askAfterRead, openApp } from '../../verdict/preflight/watching.ts';
 import { RandomStates, setCopies, untilClean, untilPeered } from './random-states.ts';
 
 const hosts = {

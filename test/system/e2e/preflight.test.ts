@@ -3,8 +3,8 @@ import { afterAll, expect, test, vi } from 'vitest';
 import type { App } from '../../../src/app.ts';
 import type { RackState } from '../../../src/demo/state.ts';
 import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
+import { askAfterRead, openApp } from '../../preflight/watching.ts';
 import { finish, retry, startSimulatedTime, stopSimulatedTime } from '../../support/scenarios/simulated-time.ts';
-import { askAfterRead, openApp } from '../../verdict/preflight/watching.ts';
 
 type Rack = typeof import('../../../src/demo/rack.ts');
 type Pick = <T>(choices: readonly T[]) => T;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readsFamily } from '../../../src/checks/metric-names.ts';
+import { readsFamily } from '../../../src/checks/framework/metric-names.ts';
 import { readShippedAlerts } from '../../../src/cli/alerts/shipped-alerts.ts';
 import { alertByMetric, isInformative, listedMetrics, listedName } from '../../../tools/docs/metric-faults.ts';
 import { ownMetrics } from '../../support/catalogue.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { WatchedTarget } from '../../../src/checks/check.ts';
-import { type DatedFinding, findingKey } from '../../../src/checks/finding.ts';
+import type { WatchedTarget } from '../../../src/checks/framework/check.ts';
+import { type DatedFinding, findingKey } from '../../../src/checks/framework/finding.ts';
 import { type Acceptance, covers } from '../../../src/verdict/silences/acceptances/acceptance.ts';
 import { toAcceptances } from '../../../src/verdict/silences/acceptances/files.ts';
 import { reconcileAcceptances } from '../../../src/verdict/silences/acceptances/reconcile.ts';

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import pino from 'pino';
 import { expect, test } from 'vitest';
-import type { WatchedTarget } from '../../../src/checks/check.ts';
+import type { WatchedTarget } from '../../../src/checks/framework/check.ts';
 import { readSeenFaults, SeenFaults } from '../../../src/verdict/silences/acceptances/seen-faults.ts';
 import { findingAbout } from '../../checks/findings.ts';
 import { temporaryFile } from '../../support/temporary.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { CheckInput } from '../../../src/checks/check.ts';
+import type { CheckInput } from '../../../src/checks/framework/check.ts';
 import { listServices } from '../../../src/model/redundancy/services.ts';
 import { computeVerdict, findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import type { Acceptance } from '../../../src/verdict/silences/acceptances/acceptance.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { DatedFinding } from '../../../src/checks/finding.ts';
+import type { DatedFinding } from '../../../src/checks/framework/finding.ts';
 import { thingOf } from '../../../src/model/things.ts';
 import { nextSilenced, noHints } from '../../../src/verdict/alerts/rule-hints.ts';
 import { findingAbout, rowNeeding } from '../../checks/findings.ts';

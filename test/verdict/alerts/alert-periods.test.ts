@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { CheckInput } from '../../../src/checks/check.ts';
-import type { DatedFinding } from '../../../src/checks/finding.ts';
+import type { CheckInput } from '../../../src/checks/framework/check.ts';
+import type { DatedFinding } from '../../../src/checks/framework/finding.ts';
 import { factsView } from '../../../src/engine/insight.ts';
 import { nextPeriods, noHints } from '../../../src/verdict/alerts/rule-hints.ts';
 

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { App } from '../../../src/app.ts';
-import { createLimits, type LimitSettings } from '../../../src/checks/limits.ts';
+import { createLimits, type LimitSettings } from '../../../src/checks/framework/limits.ts';
 import { loadConfig } from '../../../src/config/load.ts';
 import { startDemoRack } from '../../../src/demo/index.ts';
 import { insights } from '../../../src/insights/index.ts';

@@ -1,5 +1,5 @@
-import { type DatedFinding, labelSetsOf } from '../../../src/checks/finding.ts';
-import { metricNamesIn } from '../../../src/checks/metric-names.ts';
+import { type DatedFinding, labelSetsOf } from '../../../src/checks/framework/finding.ts';
+import { metricNamesIn } from '../../../src/checks/framework/metric-names.ts';
 import { groupBy } from '../../../src/engine/list-at.ts';
 import type { Preflight } from '../../../src/preflight/preflight.ts';
 import { rules } from '../../alerts/shipped.ts';

@@ -1,5 +1,5 @@
 import { MINUTE_MS } from '../../../src/engine/units.ts';
-import { PUBLIC } from '../probes/cluster.ts';
+import { PUBLIC } from '../../checks/probes/cluster.ts';
 import type { Message } from './pager.ts';
 import { instanceNames, SITE, type World } from './world.ts';
 

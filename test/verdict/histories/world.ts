@@ -1,7 +1,7 @@
 import type { TargetView } from '../../../src/engine/target.ts';
+import { cluster, forward, PUBLIC } from '../../checks/probes/cluster.ts';
 import { viewsOf } from '../assessing.ts';
 import { guest, network } from '../guests.ts';
-import { cluster, forward, PUBLIC } from '../probes/cluster.ts';
 
 export const instanceNames = ['web', 'db', 'git'] as const;
 export type InstanceName = (typeof instanceNames)[number];

@@ -1,6 +1,6 @@
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { type DatedFinding, stateOf } from '../../../src/checks/finding.ts';
+import { type DatedFinding, stateOf } from '../../../src/checks/framework/finding.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
 import { VerdictHistory } from '../../../src/verdict/history/history.ts';
 import { listIncidents } from '../../../src/verdict/incidents/incidents.ts';

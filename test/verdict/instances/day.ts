@@ -1,7 +1,7 @@
 import type { ProbeResult } from '../../../src/sources/probes/facts.ts';
+import { cluster, forward, INNER } from '../../checks/probes/cluster.ts';
 import { observe, START_MS } from '../events/observing.ts';
 import { guest, network } from '../guests.ts';
-import { cluster, forward, INNER } from '../probes/cluster.ts';
 
 export const [IPV6, LINK_LOCAL] = ['fd00::2', 'fe80::2'];
 

@@ -1,13 +1,13 @@
 import { expect } from 'vitest';
-import type { Limits } from '../../../src/checks/template.ts';
+import type { Limits } from '../../../src/checks/framework/template.ts';
 import type { TargetView } from '../../../src/engine/target.ts';
 import { findingsOf, type Verdict } from '../../../src/verdict/incidents/verdict.ts';
 import { appendAcceptances } from '../../../src/verdict/silences/acceptances/files.ts';
 import { appendPlannedWork } from '../../../src/verdict/silences/planned-work/file.ts';
+import { cluster, forward } from '../../checks/probes/cluster.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 import { start, viewsOf } from '../assessing.ts';
 import { guest, network } from '../guests.ts';
-import { cluster, forward } from '../probes/cluster.ts';
 import { checkedTrace, scrapeAlerts, type Trace } from '../trace/trace.ts';
 
 const STEP_MS = 30_000;

@@ -1,6 +1,6 @@
 import { appendAcceptances } from '../../../src/verdict/silences/acceptances/files.ts';
+import { INNER, web, cluster as withProbe } from '../../checks/probes/cluster.ts';
 import type { ObservedCluster } from '../../insights/targets.ts';
-import { INNER, web, cluster as withProbe } from '../probes/cluster.ts';
 import { ceph, instance, lxd } from '../small-cluster.ts';
 import type { DelayName } from './delays.ts';
 import type { TracedCluster } from './traced-cluster.ts';

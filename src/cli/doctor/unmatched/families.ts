@@ -1,4 +1,4 @@
-import { readsFamily } from '../../../checks/metric-names.ts';
+import { readsFamily } from '../../../checks/framework/metric-names.ts';
 import type { SourceSettings } from '../../../engine/source.ts';
 import { globToRegExp, SeriesLimit, type SeriesLimitSettings } from '../../../engine/text/series-limit.ts';
 import type { DoctorInput } from '../input.ts';

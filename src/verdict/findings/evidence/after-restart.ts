@@ -1,4 +1,4 @@
-import type { DatedFinding } from '../../../checks/finding.ts';
+import type { DatedFinding } from '../../../checks/framework/finding.ts';
 import { faultsByName } from '../../../checks/index.ts';
 import { partsOfSource } from '../../../checks/watching/targets.ts';
 import type { TargetView } from '../../../engine/target.ts';

@@ -1,5 +1,11 @@
-import { type Evidence, needsEvidence } from '../../../checks/evidence.ts';
-import { type DatedFinding, type Finding, findingKey, isWorse, type OldEvidence } from '../../../checks/finding.ts';
+import { type Evidence, needsEvidence } from '../../../checks/framework/evidence.ts';
+import {
+  type DatedFinding,
+  type Finding,
+  findingKey,
+  isWorse,
+  type OldEvidence,
+} from '../../../checks/framework/finding.ts';
 import type { TargetView } from '../../../engine/target.ts';
 import type { KnownThing } from '../../../model/inventories/things.ts';
 import type { Cluster } from './after-restart.ts';

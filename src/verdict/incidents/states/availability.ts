@@ -1,8 +1,8 @@
 import { type Condition, MONITORING, type Subject } from '../../../archive/uptime.ts';
-import type { CheckInput } from '../../../checks/check.ts';
-import type { DatedFinding } from '../../../checks/finding.ts';
-import { hasLoneProject, withoutDefaultProject } from '../../../checks/lone-project.ts';
-import { faultsOfCuts } from '../../../checks/path-faults.ts';
+import type { CheckInput } from '../../../checks/framework/check.ts';
+import type { DatedFinding } from '../../../checks/framework/finding.ts';
+import { hasLoneProject, withoutDefaultProject } from '../../../checks/framework/lone-project.ts';
+import { faultsOfCuts } from '../../../checks/framework/path-faults.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../../model/cluster-view.ts';
 import { isAllowedToStop } from '../../../model/instances/exceptions.ts';
 import { instanceName } from '../../../model/instances/index-of-instances.ts';

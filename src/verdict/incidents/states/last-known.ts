@@ -1,4 +1,4 @@
-import type { CheckInput } from '../../../checks/check.ts';
+import type { CheckInput } from '../../../checks/framework/check.ts';
 import { rememberedMembers } from '../../../checks/watching/silent-servers.ts';
 import { ADDRESS } from '../../../model/inventories/address-things.ts';
 import { type InstanceFacts, lxdFacts } from '../../../sources/lxd/facts.ts';

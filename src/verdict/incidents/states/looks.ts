@@ -1,4 +1,4 @@
-import type { FindingState, VerdictState } from '../../../checks/finding.ts';
+import type { FindingState, VerdictState } from '../../../checks/framework/finding.ts';
 /** The states in which a thing is shown, the worst first. Each has a colour, a symbol and a word. */
 export const looks = ['broken', 'degraded', 'maintenance', 'unknown', 'accepted', 'info', 'ok', 'off'] as const;
 export type Look = (typeof looks)[number];

@@ -1,4 +1,4 @@
-import type { DatedFinding } from '../../../checks/finding.ts';
+import type { DatedFinding } from '../../../checks/framework/finding.ts';
 import type { FactsView } from '../../../engine/insight.ts';
 import { listAt } from '../../../engine/list-at.ts';
 import { isRunning } from '../../../model/cluster-view.ts';

@@ -1,4 +1,4 @@
-import type { DatedFinding } from '../../../checks/finding.ts';
+import type { DatedFinding } from '../../../checks/framework/finding.ts';
 import { listUnpoweredThings } from '../../../checks/hardware/servers.ts';
 import type { FactsOf, FactsView } from '../../../engine/insight.ts';
 import { lacksWear, listDrives } from '../../../model/hardware/drives/drives.ts';

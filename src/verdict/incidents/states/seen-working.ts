@@ -1,5 +1,5 @@
-import { awaitsFirstRead, type CheckInput } from '../../../checks/check.ts';
-import type { Finding } from '../../../checks/finding.ts';
+import { awaitsFirstRead, type CheckInput } from '../../../checks/framework/check.ts';
+import type { Finding } from '../../../checks/framework/finding.ts';
 import { faultsByName } from '../../../checks/index.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../../model/cluster-view.ts';
 import { allInstances, instancesByName } from '../../../model/instances/index-of-instances.ts';

@@ -1,7 +1,7 @@
-import type { CheckInput } from '../../../checks/check.ts';
-import type { DatedFinding } from '../../../checks/finding.ts';
-import { affectsState, indexByThing } from '../../../checks/finding.ts';
-import { faultsForPaths } from '../../../checks/path-faults.ts';
+import type { CheckInput } from '../../../checks/framework/check.ts';
+import type { DatedFinding } from '../../../checks/framework/finding.ts';
+import { affectsState, indexByThing } from '../../../checks/framework/finding.ts';
+import { faultsForPaths } from '../../../checks/framework/path-faults.ts';
 import { rememberedMembers } from '../../../checks/watching/silent-servers.ts';
 import type { FactsView } from '../../../engine/insight.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../../model/cluster-view.ts';

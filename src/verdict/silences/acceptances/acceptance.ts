@@ -1,4 +1,10 @@
-import { type Fault, type Finding, type FindingId, type FindingState, isWorse } from '../../../checks/finding.ts';
+import {
+  type Fault,
+  type Finding,
+  type FindingId,
+  type FindingState,
+  isWorse,
+} from '../../../checks/framework/finding.ts';
 
 /** An operator's decision to ignore a known fault for some time. */
 export interface Acceptance extends FindingId {

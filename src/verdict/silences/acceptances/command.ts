@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import type { FindingId } from '../../../checks/finding.ts';
+import type { FindingId } from '../../../checks/framework/finding.ts';
 import { shellWord } from '../../../engine/shell-word.ts';
 import { WEEK_MS } from '../../../engine/units.ts';
 import { formatDay } from './until.ts';

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { disk } from '../../../archive/disk.ts';
-import { findingKey, findingStates } from '../../../checks/finding.ts';
+import { findingKey, findingStates } from '../../../checks/framework/finding.ts';
 import { appendLines, compactExpired, parseLines, readIfExists, splitLines } from '../../store/line-file.ts';
 import type { Acceptance, AcceptanceList } from './acceptance.ts';
 

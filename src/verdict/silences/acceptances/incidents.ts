@@ -1,4 +1,4 @@
-import { affectsState, type DatedFinding } from '../../../checks/finding.ts';
+import { affectsState, type DatedFinding } from '../../../checks/framework/finding.ts';
 import { groupIncidents, type Incident, isOutageIncident, listIncidents } from '../../incidents/incidents.ts';
 import type { Availability } from '../../incidents/states/availability.ts';
 

@@ -1,5 +1,5 @@
-import { awaitsFirstRead, type WatchedTarget } from '../../../checks/check.ts';
-import { type DatedFinding, findingKey, isWorse } from '../../../checks/finding.ts';
+import { awaitsFirstRead, type WatchedTarget } from '../../../checks/framework/check.ts';
+import { type DatedFinding, findingKey, isWorse } from '../../../checks/framework/finding.ts';
 import type { SplitThing } from '../../../checks/hardware/servers.ts';
 import { type Acceptance, type AcceptanceList, covers, isInForce, revoked } from './acceptance.ts';
 import type { AcceptanceLines } from './files.ts';

@@ -1,5 +1,5 @@
-import type { CheckInput } from '../../../checks/check.ts';
-import { type DatedFinding, findingKey } from '../../../checks/finding.ts';
+import type { CheckInput } from '../../../checks/framework/check.ts';
+import { type DatedFinding, findingKey } from '../../../checks/framework/finding.ts';
 import { groupBy } from '../../../engine/list-at.ts';
 import { MINUTE_MS } from '../../../engine/units.ts';
 import { opaqueThing, type Thing } from '../../../model/things.ts';

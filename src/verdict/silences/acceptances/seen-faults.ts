@@ -2,7 +2,7 @@ import { readFileSync, readlinkSync } from 'node:fs';
 import { hostname } from 'node:os';
 import type { Logger } from 'pino';
 import * as z from 'zod';
-import { type DatedFinding, type FindingId, findingKey, findingStates } from '../../../checks/finding.ts';
+import { type DatedFinding, type FindingId, findingKey, findingStates } from '../../../checks/framework/finding.ts';
 import { parseJson, readIfExists } from '../../store/line-file.ts';
 import { StateFile, type StateFormat } from '../../store/state-file.ts';
 import type { FileFailures } from '../../store/stored-file.ts';

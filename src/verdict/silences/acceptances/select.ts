@@ -1,4 +1,4 @@
-import type { Finding, FindingId } from '../../../checks/finding.ts';
+import type { Finding, FindingId } from '../../../checks/framework/finding.ts';
 
 type Named = Pick<Finding, 'thing' | 'name'>;
 

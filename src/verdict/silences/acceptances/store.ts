@@ -1,5 +1,5 @@
 import type { Logger } from 'pino';
-import { findingKey } from '../../../checks/finding.ts';
+import { findingKey } from '../../../checks/framework/finding.ts';
 import { type Migration, migrateId } from '../../migration.ts';
 import { FileFailures } from '../../store/stored-file.ts';
 import type { Acceptance, AcceptanceList } from './acceptance.ts';

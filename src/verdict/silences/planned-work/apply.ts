@@ -1,5 +1,5 @@
-import { asConfirmed } from '../../../checks/confirmation.ts';
-import { type DatedFinding, findingKey } from '../../../checks/finding.ts';
+import { asConfirmed } from '../../../checks/framework/confirmation.ts';
+import { type DatedFinding, findingKey } from '../../../checks/framework/finding.ts';
 import { type Availability, isLostInstance } from '../../incidents/states/availability.ts';
 import type { PlannedWork } from './work.ts';
 import type { WorkScope } from './work-scope.ts';

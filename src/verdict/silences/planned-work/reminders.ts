@@ -1,4 +1,4 @@
-import type { CheckInput } from '../../../checks/check.ts';
+import type { CheckInput } from '../../../checks/framework/check.ts';
 import type { FactsView } from '../../../engine/insight.ts';
 import type { Memory } from '../../../engine/memory.ts';
 import { changeInstances } from '../../../model/changed-facts.ts';

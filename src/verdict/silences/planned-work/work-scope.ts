@@ -1,6 +1,6 @@
-import type { CheckInput } from '../../../checks/check.ts';
-import { asConfirmed } from '../../../checks/confirmation.ts';
-import type { DatedFinding } from '../../../checks/finding.ts';
+import type { CheckInput } from '../../../checks/framework/check.ts';
+import { asConfirmed } from '../../../checks/framework/confirmation.ts';
+import type { DatedFinding } from '../../../checks/framework/finding.ts';
 import { rememberedMembers } from '../../../checks/watching/silent-servers.ts';
 import { instanceName, instancesByName, knownInstances } from '../../../model/instances/index-of-instances.ts';
 import { membersByName } from '../../../model/members/index-of-members.ts';

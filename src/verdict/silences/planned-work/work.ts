@@ -1,4 +1,4 @@
-import type { CheckInput } from '../../../checks/check.ts';
+import type { CheckInput } from '../../../checks/framework/check.ts';
 import { instanceName } from '../../../model/instances/index-of-instances.ts';
 import { listServerNames } from '../../../model/members/server-names.ts';
 import { thingId } from '../../../model/things.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createLimits } from '../../../../src/checks/limits.ts';
+import { createLimits } from '../../../../src/checks/framework/limits.ts';
 import { renderStatus, type Status } from '../../../../src/cli/status-text.ts';
 import { toVerdictResponse } from '../../../../src/http/responses/verdict.ts';
 import { lookOf } from '../../../../src/verdict/incidents/states/looks.ts';

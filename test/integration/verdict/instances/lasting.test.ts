@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { selectSeries } from '../../../../src/verdict/alerts/series.ts';
+import { INNER } from '../../../checks/probes/cluster.ts';
 import { watch } from '../../../verdict/assessing.ts';
 import { guest, network } from '../../../verdict/guests.ts';
 import { type Day, day, faultsOf, IPV6, LINK_LOCAL } from '../../../verdict/instances/day.ts';
-import { INNER } from '../../../verdict/probes/cluster.ts';
 import { instance, lxd } from '../../../verdict/small-cluster.ts';
 
 const ENDED = 'broken InstanceEndedByItself';

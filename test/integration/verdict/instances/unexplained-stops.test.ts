@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { defaultLimits } from '../../../../src/checks/limits.ts';
+import { defaultLimits } from '../../../../src/checks/framework/limits.ts';
 import { findingsOf } from '../../../../src/verdict/incidents/verdict.ts';
 import { HomeServer } from '../../../verdict/instances/home-server.ts';
 

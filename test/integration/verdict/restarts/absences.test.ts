@@ -3,11 +3,11 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { findScenario } from '../../../../src/demo/scenarios/index.ts';
 import { MINUTE_MS } from '../../../../src/engine/units.ts';
 import { findingsOf } from '../../../../src/verdict/incidents/verdict.ts';
+import { cluster } from '../../../checks/probes/cluster.ts';
 import type { ObservedCluster } from '../../../insights/targets.ts';
 import { disk, host } from '../../../sources/node/hosts.ts';
 import { temporaryFile } from '../../../support/temporary.ts';
 import { start, viewsOf } from '../../../verdict/assessing.ts';
-import { cluster } from '../../../verdict/probes/cluster.ts';
 import { interruptions, Twins } from '../../../verdict/restarts/twins.ts';
 import { ceph, instance, lxd } from '../../../verdict/small-cluster.ts';
 

@@ -1,0 +1,104 @@
+import type { FactsView } from '../../engine/insight.ts';
+import type { DatedFinding } from './finding.ts';
+
+/* The one place that remembers values for checks. A check declares a `counter`, and finds its result in `counts`. */
+
+/** @param keys identify the thing. The array may be reused */
+type Visit = (keys: readonly string[], value: number | string | undefined) => void;
+
+export interface CounterInput {
+  readonly facts: FactsView;
+  /** Visits the current samples of a metric, with the values of these labels as their keys. */
+  samples(metric: string, labels: readonly string[], visit: Visit): void;
+}
+
+export interface Counter {
+  /** As in PromQL. With `increase`, a lower value means that the system has counted from 0 again. */
+  readonly counts: 'changes' | 'increase' | 'resets';
+  readonly windowMinutes: number;
+  /** rackwatch counts these events itself, so the value lacks those during its absence. */
+  readonly isOfRackwatch?: true;
+  read(input: CounterInput, visit: Visit): void;
+  /** After an absence of rackwatch: whether the facts show that the thing has had no step within the window. */
+  hasBeenQuiet?(keys: readonly string[], facts: FactsView, sinceMs: number): boolean;
+  /** Whether findings of the last verdict explain the steps of a thing. Its count then begins anew. */
+  isExplained?(keys: readonly string[], findings: readonly DatedFinding[]): boolean;
+}
+
+/** Times are in milliseconds since the epoch. */
+export interface Count {
+  readonly keys: readonly string[];
+  readonly value: number | string;
+  /** Since when it has this value, as far as rackwatch knows. */
+  readonly sinceMs: number;
+  /** The reads within the window that found a change or an increase, the oldest first. */
+  readonly steps: readonly { readonly atMs: number; readonly size: number }[];
+  readonly unreadSinceMs?: number;
+  /** It is from an earlier process, and has not been read since. */
+  readonly isStored?: true;
+}
+
+export type Counts = ReadonlyMap<Counter, ReadonlyMap<string, Count>>;
+
+export const countsOf = (counts: Counts, counter: Counter): readonly Count[] => [
+  ...(counts.get(counter)?.values() ?? []),
+];
+
+export const idOfCount = (keys: readonly string[]): string => keys.join('\n');
+
+export const totalOf = ({ steps }: Count): number => steps.reduce((total, { size }) => total + size, 0);
+
+interface Present extends CounterInput {
+  readonly nowMs: number;
+  readonly findings: readonly DatedFinding[];
+}
+
+/** Adds the current values. The first value of a thing counts nothing, because its events may be old. */
+export const advanceCounts = (previous: Counts, counters: readonly Counter[], present: Present): Counts =>
+  new Map(counters.map((counter) => [counter, advance(previous.get(counter) ?? new Map(), counter, present)]));
+
+function advance(previous: ReadonlyMap<string, Count>, counter: Counter, present: Present): ReadonlyMap<string, Count> {
+  const { findings, nowMs } = present;
+  const fromMs = nowMs - 60_000 * counter.windowMinutes;
+  const next = new Map<string, Count>();
+  counter.read(present, (keys, value) => {
+    if (value === undefined) return;
+    const id = idOfCount(keys);
+    const known = previous.get(id);
+    const last = known?.isStored && counter.hasBeenQuiet?.(keys, present.facts, fromMs) ? undefined : known;
+    next.set(id, last ? withValue(last, value, counter, nowMs) : { keys: [...keys], value, sinceMs: nowMs, steps: [] });
+  });
+  // What happens during a failed read shows in the next value.
+  for (const [id, last] of previous)
+    if (!next.has(id) && (last.unreadSinceMs ?? nowMs) > fromMs) next.set(id, { unreadSinceMs: nowMs, ...last });
+  for (const [id, count] of next) {
+    if (count.steps.length === 0) continue;
+    const steps = counter.isExplained?.(count.keys, findings) ? [] : count.steps.filter(({ atMs }) => atMs > fromMs);
+    next.set(id, { ...count, steps });
+  }
+  return next;
+}
+
+function withValue(last: Count, value: Count['value'], { counts }: Counter, nowMs: number): Count {
+  const { keys, sinceMs, steps, unreadSinceMs } = last;
+  if (value === last.value)
+    return unreadSinceMs === undefined && !last.isStored ? last : { keys, value, sinceMs, steps };
+  const increase = Number(value) - (value > last.value ? Number(last.value) : 0);
+  const size = { changes: 1, increase, resets: Number(value < last.value) }[counts];
+  return { keys, value, sinceMs: nowMs, steps: size > 0 ? [...steps, { atMs: nowMs, size }] : steps };
+}
+
+export const shiftCount = ({ keys, sinceMs, steps, value }: Count, stepMs: number): Count => ({
+  keys,
+  value,
+  sinceMs: sinceMs + stepMs,
+  steps: steps.map(({ atMs, size }) => ({ atMs: atMs + stepMs, size })),
+});
+
+/** Keeps the ages after a step of the wall clock. */
+export function shiftCounts(counts: Counts, stepMs: number): Counts {
+  const shifted = new Map<Counter, ReadonlyMap<string, Count>>();
+  for (const [counter, own] of counts)
+    shifted.set(counter, new Map([...own].map(([id, one]) => [id, shiftCount(one, stepMs)])));
+  return shifted;
+}

@@ -1,0 +1,121 @@
+import { expect, test } from 'vitest';
+import { guest, network } from '../../verdict/guests.ts';
+import { lxd } from '../../verdict/small-cluster.ts';
+import { checkedTrace } from '../../verdict/trace/trace.ts';
+import { TracedCluster } from '../../verdict/trace/traced-cluster.ts';
+import { cluster, web } from './cluster.ts';
+
+const db = guest('db', '10.94.0.3');
+const URLS = ['http://a.example.net/', 'http://b.example.org/'];
+
+const resultOf = (name: string, failedRounds: number, more: object = {}) => ({
+  instance: `p/${name}`,
+  failedRounds,
+  results: URLS.map((url) => ({ url, hasPassed: true, failure: failedRounds > 0 ? 'connect' : undefined, ...more })),
+});
+
+const hindered = (kind: string) => ({
+  instance: 'p/db',
+  failedRounds: 0,
+  results: [],
+  obstacle: { kind, reason: kind },
+});
+
+function start() {
+  const traced = new TracedCluster(checkedTrace());
+  traced.stepSeconds = 15;
+  /** One round of the probes. @returns the headline, and the open outages */
+  function round(internet: readonly object[], facts: object = {}, ofHost: readonly object[] = []) {
+    const probes = [...ofHost, { target: 'internet', facts: { internet } }];
+    traced.hold({ ...lxd({ instances: [web, db], networks: [network({})], ...facts }), probes } as never, 60);
+    const { evaluator } = traced;
+    const { headline, notVerified } = evaluator.records.latest?.verdict ?? expect.unreachable();
+    const outages = evaluator.openOutages.map(
+      ({ isCritical, texts }) => `${isCritical ? 'critical' : 'warning'}: ${texts.title}`,
+    );
+    return { headline, outages, gaps: notVerified.filter(({ alerts }) => alerts.includes('InternetUnreachable')) };
+  }
+  round([resultOf('web', 0), resultOf('db', 0)]);
+  return { round, traced };
+}
+
+test.each([
+  ['connect', "p/db (n on a) can't reach the internet"],
+  ['resolve', "p/db (n on a) can't resolve names"],
+])('the third failure to %s is an outage', (failure, title) => {
+  const { round } = start();
+  const rounds = [1, 2, 3].map((count) => round([resultOf('db', count, { failure })]));
+  expect(rounds.map(({ outages }) => outages)).toEqual([[], [], [`warning: ${title}`]]);
+  expect(rounds[0]?.headline).toBe('Waiting for p/db to be usable again.');
+});
+
+test('instances that fail one round apart are one critical outage, which names their network', () => {
+  const { round } = start();
+  const rounds = [1, 2, 3, 4].map((count) => round([resultOf('web', count), resultOf('db', count - 1)]).outages);
+  expect(rounds).toEqual([[], [], [], ["critical: 2 instances on n can't reach the internet (p/db and p/web)"]]);
+});
+
+test('a known fault of the path is the cause', () => {
+  const { round } = start();
+  const facts = {
+    networks: [{ ...network({}), up: false }],
+    projects: [{ name: 'p', ownNetworks: false }],
+    failedNetworks: [{ project: 'default', name: 'n', member: 'a' }],
+  };
+  const outages = [1, 2, 3, 4].map((count) => round([resultOf('db', count)], facts).outages).at(-1);
+  expect(outages).toEqual([expect.stringMatching(/: the network default.n/)]);
+});
+
+test('a site on the same network that fails with it shares its outage', () => {
+  const { round, traced } = start();
+  const passedAtMs = traced.nowMs;
+  const failure = { step: 'status', reason: 'returns 504' } as const;
+  const { probes } = cluster({ results: [{ owner: '', address: '10.94.0.2', status: 504, failure, passedAtMs }] });
+  const rounds = [0, 1, 2, 3, 4].map((count) => round([resultOf('db', count)], {}, probes).outages.length);
+  expect(Math.max(...rounds)).toBe(1);
+  expect(traced.evaluator.records.latest?.verdict.incidents.map(({ cause }) => cause.check)).toEqual([
+    'InternetUnreachable',
+  ]);
+});
+
+test('the outage goes on after a restart of rackwatch, and while the server gives no result', async () => {
+  const { round, traced } = start();
+  for (const count of [1, 2, 3]) round([resultOf('db', count)]);
+  await traced.restart(15);
+  for (const result of [resultOf('db', 1), hindered('unread'), resultOf('db', 1)])
+    expect(round([result]).outages).toHaveLength(1);
+});
+
+test.each<readonly [string, object, string]>([
+  [
+    'has never passed',
+    resultOf('db', 9, { hasPassed: false }),
+    'it has never had an answer from http://a.example.net/',
+  ],
+  ...['stopped', 'deleted', 'program', 'rights'].map(
+    (kind) => [`has the obstacle ${kind}`, hindered(kind), kind] as const,
+  ),
+])('a probe that %s is not monitored', (_, result, reason) => {
+  const { round } = start();
+  expect([round([result]), round([result])].at(-1)).toMatchObject({
+    headline: 'All is well.',
+    gaps: [{ subject: 'whether p/db reaches the internet', reason: expect.stringContaining(reason) }],
+  });
+});
+
+test('an instance that is booting has two minutes', () => {
+  const { round, traced } = start();
+  const instances = [{ ...db, lastUsedAt: traced.nowMs / 1000 }];
+  expect([3, 4, 5].map((count) => round([resultOf('db', count)], { instances }).outages.length)).toEqual([0, 0, 1]);
+});
+
+test('without such a probe, "What is not monitored" gives the command and the heartbeat', () => {
+  const traced = new TracedCluster(checkedTrace());
+  traced.hold(lxd({ instances: [db] }), 5);
+  expect(traced.evaluator.records.latest?.verdict.notVerified).toContainEqual(
+    expect.objectContaining({
+      subject: 'whether instances reach the internet and resolve names',
+      remedy: expect.stringMatching(/rackwatch init --internet.*heartbeat/),
+    }),
+  );
+});
