@@ -21,9 +21,11 @@ test('the README has the commands that the lab of the first steps runs', () => {
     expect(read('README.md')).toContain(`\`${block('sh', pattern).trim()}\``);
 });
 
-test('the README, and so the menu of the site, lists each page of docs/ once', () => {
+test('the index, and so the menu of the site, lists each page of docs/ once', () => {
   const listed = readMenu().flatMap(({ entries }) => entries.map(([, file]) => file));
-  const pages = readdirSync(`${root}docs`, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'));
+  const pages = readdirSync(`${root}docs`, { recursive: true, encoding: 'utf8' }).filter((name) =>
+    name.endsWith('.md'),
+  );
   expect(listed.filter((file) => file.startsWith('docs/')).toSorted()).toEqual(
     pages.map((name) => `docs/${name}`).toSorted(),
   );

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { posix } from 'node:path';
 import { sources } from '../../src/sources/index.ts';
 import { root } from './generated-files.ts';
 
@@ -9,15 +10,25 @@ export interface MenuGroup {
   readonly entries: readonly MenuEntry[];
 }
 
+const INDEX = 'docs/README.md';
+
 /** "Get started" and "Guides". */
 const GROUPS_BEFORE_SOURCES = 2;
 
-/** The pages in the tables of the README's section "Manual", in their order, with the source pages after the guides. */
+/** The pages in the tables of the manual's index, in their order, with the source pages after the guides. */
 export function readMenu(): readonly MenuGroup[] {
-  const [, manual = ''] = readFileSync(`${root}README.md`, 'utf8').split(/^## Manual$/m);
-  const groups = manual.split(/^### /m).slice(1).map(readGroup);
+  const groups = readFileSync(root + INDEX, 'utf8')
+    .split(/^## /m)
+    .slice(1)
+    .map(readGroup);
   return [
-    { title: 'rackwatch', entries: [['Introduction', 'README.md']] },
+    {
+      title: 'rackwatch',
+      entries: [
+        ['Introduction', 'README.md'],
+        ['Index', INDEX],
+      ],
+    },
     ...groups.slice(0, GROUPS_BEFORE_SOURCES),
     { title: 'Setup of each source', entries: sources.map(({ name }) => [name, `src/sources/${name}/README.md`]) },
     ...groups.slice(GROUPS_BEFORE_SOURCES),
@@ -29,6 +40,6 @@ function readGroup(section: string): MenuGroup {
   const links = [...section.matchAll(/\[([^\]]+)\]\(([^)#]+\.md)\)/g)];
   return {
     title: section.slice(0, section.indexOf('\n')),
-    entries: links.map(([, title = '', file = '']) => [title, file]),
+    entries: links.map(([, title = '', file = '']) => [title, posix.join('docs', file)]),
   };
 }
