@@ -7,9 +7,9 @@ import { renamedAlerts, renamedRecordings } from '../../src/cli/upgrade-check/ol
 import { temporaryFolder } from '../support/temporary.ts';
 import { adapt, block } from './recipes.ts';
 
-const page = readFileSync(new URL('../../CHANGELOG.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../docs/upgrading-from-older-releases.md', import.meta.url), 'utf8');
 
-test('the changelog lists the renamed alerts and recording rules', () => {
+test('the manual lists the renamed alerts and recording rules', () => {
   const rows = [...page.matchAll(/^\| `(\w+|\w+:\S+)` \| `([\w:]+)` \|/gm)].map(([, oldName, newName]) => [
     oldName,
     newName,

@@ -2,7 +2,7 @@ import type { Miss } from './laws.ts';
 
 interface Gap {
   readonly miss: Miss;
-  /** Words of its entry under "What is not verified" in docs/reference/detection.md. */
+  /** Words of its entry under "Faults that rackwatch can miss" in docs/limitations.md. */
   readonly documented: string;
 }
 
