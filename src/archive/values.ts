@@ -31,7 +31,7 @@ function valueAt(bytes: Buffer, column: number): number {
   return float.readFloatBE();
 }
 
-/** Forecasts read these of all things at once, so they share a file. */
+/** Forecasts read the disk usage of all objects at once, so these measures share a file. */
 const measuresOfSpace: readonly Measure[] = [
   'poolUsed',
   'poolSize',
@@ -109,9 +109,9 @@ export class ValueFiles {
   /** @param period within one day of UTC. @throws the first error, after it has tried all files */
   append(period: Period, means: Iterable<readonly [SeriesId, Mean | undefined]>): void {
     const errors: unknown[] = [];
-    for (const [file, own] of groupBy(means, ([series]) => fileOfSeries(series)))
+    for (const [file, fileMeans] of groupBy(means, ([series]) => fileOfSeries(series)))
       try {
-        this.#table(file).append(period, new Map(own.map(([series, mean]) => [nameOf(series), mean])), encode);
+        this.#table(file).append(period, new Map(fileMeans.map(([series, mean]) => [nameOf(series), mean])), encode);
       } catch (error) {
         errors.push(error);
       }
@@ -126,7 +126,7 @@ export class ValueFiles {
     return wanted.map((series) => found.get(nameOf(series)));
   }
 
-  /** All series but those of space. */
+  /** All series except disk usage (`measuresOfSpace`). */
   *scan(period: Period): Generator<Block> {
     for (let index = 0; index < FILES; index++)
       for (const group of this.#table(fileAt(index)).read(period))

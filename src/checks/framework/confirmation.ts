@@ -5,7 +5,10 @@ import type { DelayRule } from './delay-rules.ts';
 import type { DatedFinding, Finding, Wait } from './finding.ts';
 import { findingKey, lacksCollector } from './finding.ts';
 
-/* The one place that delays findings. The field `delays` of their definitions says when, and for how long. */
+/*
+ * Delays findings. The `delays` field of a fault's definition says when, and for how long.
+ * Some checks also read the previous findings themselves. test/architecture.test.ts lists them.
+ */
 
 export interface Past {
   readonly input: CheckInput;
@@ -67,8 +70,9 @@ export function shareWaits(findings: readonly Finding[], past: Past): readonly F
     const chain = chainOfCauses(finding, causes);
     const root = chain.at(-1);
     // An evacuation or a restore is the change itself.
-    const mayPass = (one: Finding) => one === root || (root?.planned === 'running' && one.state === 'broken');
-    const { wait } = chain.find((one) => one.wait?.includesEffects && (!one.wait.isForChange || mayPass(one))) ?? {};
+    const mayPass = (cause: Finding) => cause === root || (root?.planned === 'running' && cause.state === 'broken');
+    const { wait } =
+      chain.find((cause) => cause.wait?.includesEffects && (!cause.wait.isForChange || mayPass(cause))) ?? {};
     return wait && mayWait(finding, past) ? lower(asConfirmed(finding), wait) : finding;
   });
 }

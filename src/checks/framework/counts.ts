@@ -1,7 +1,7 @@
 import type { FactsView } from '../../engine/insight.ts';
 import type { DatedFinding } from './finding.ts';
 
-/* The one place that remembers values for checks. A check declares a `counter`, and finds its result in `counts`. */
+/* Tracks how values change between reads. A check declares a `counter`, and finds its result in `counts`. */
 
 /** @param keys identify the thing. The array may be reused */
 type Visit = (keys: readonly string[], value: number | string | undefined) => void;
@@ -98,7 +98,7 @@ export const shiftCount = ({ keys, sinceMs, steps, value }: Count, stepMs: numbe
 /** Keeps the ages after a step of the wall clock. */
 export function shiftCounts(counts: Counts, stepMs: number): Counts {
   const shifted = new Map<Counter, ReadonlyMap<string, Count>>();
-  for (const [counter, own] of counts)
-    shifted.set(counter, new Map([...own].map(([id, one]) => [id, shiftCount(one, stepMs)])));
+  for (const [counter, countsById] of counts)
+    shifted.set(counter, new Map([...countsById].map(([id, count]) => [id, shiftCount(count, stepMs)])));
   return shifted;
 }

@@ -3,7 +3,10 @@ import { listProbes, type PlacedProbe, type ProbeInput } from '../../model/probe
 import { canonicalAddress } from '../../model/routing/prefix.ts';
 import { enumerate } from '../framework/finding.ts';
 
-/** An address alone does not tell which service it is. The name of a site does, and its proxies would not. */
+/**
+ * Adds the instances to the title. A site behind several proxies keeps only its name, because a list of proxies
+ * wouldn't help.
+ */
 export function probeTitle({ host, instances, name }: PlacedProbe): string {
   const isAddress = canonicalAddress(host) !== undefined;
   if (instances.length === 0 || (instances.length > 1 && !isAddress)) return name;
@@ -12,6 +15,6 @@ export function probeTitle({ host, instances, name }: PlacedProbe): string {
   return `${instances.length > 1 ? 'the service of ' : ''}${names} at ${name}`;
 }
 
-/** By the name of a probe, which is all that the archive has. */
+/** Keyed by probe name, because the archive only stores the name. */
 export const listProbeTitles = (input: ProbeInput): ReadonlyMap<string, string> =>
   new Map(listProbes(input).map((probe) => [probe.name, probeTitle(probe)]));

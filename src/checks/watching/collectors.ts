@@ -16,14 +16,15 @@ import { listServersWithoutQuorum } from '../network/ovn-databases.ts';
 import { newCertificateOf } from './new-certificate.ts';
 import { overloadOf } from './overload.ts';
 
-/** A check that needs a failed collector reports `unknown` itself. */
+/** Only reports the collectors. Each check that needs a failed collector reports its own `unknown` finding. */
 const describeFailedCollectors = (
   { ageSeconds, denied, failed, keptAgesMs, partial, profile, refused, source, target, timedOut }: WatchedTarget,
   possibleCauses: readonly string[],
   facts: FactsView,
 ): readonly Fault[] =>
   [...failed, ...partial].map((collector) => ({
-    // A check that needs a refused collector reports `unknown` itself. A BMC that refuses a part must not look healthy.
+    // A refused collector is only a note, because the checks that need it report `unknown`. The exception is a BMC
+    // that denies permission, which must not look healthy.
     state:
       refused.includes(collector) && !(source === bmcFacts.source && denied.includes(collector)) ? 'info' : 'degraded',
     isOutOfService: true,
@@ -33,20 +34,20 @@ const describeFailedCollectors = (
     title: `${collector} of ${systemOf({ profile, source, target })}`,
     text: `${systemOf({ profile, source, target })}: the collector "${collector}" failed`,
     plural: 'collectors failed',
-    dependsOn: listReadThings({ source, target, collector }, facts),
-    ...describeKept(keptAgesMs?.get(collector)),
+    dependsOn: listDependencies({ source, target, collector }, facts),
+    ...describeKeptValues(keptAgesMs?.get(collector)),
     ...(timedOut.includes(collector) && { timeout: { ageSeconds } }),
     ...(possibleCauses.length > 0 && !refused.includes(collector) && { possibleCauses }),
   }));
 
-/** "What is not monitored" lists these instead. */
+/** Refusals that are expected with limited permissions are not faults. "What is not monitored" lists them instead. */
 const withoutExpectedRefusals = (target: WatchedTarget): WatchedTarget =>
   target.withheld?.length
     ? { ...target, failed: target.failed.filter((name) => !target.withheld?.includes(name)) }
     : target;
 
-/** The things without which a collector cannot read. */
-function listReadThings(
+/** Ids of the FRR daemon, OVN database servers or storage pools whose failure explains why a collector fails. */
+function listDependencies(
   { collector, source, target }: Record<'source' | 'target' | 'collector', string>,
   facts: FactsView,
 ): readonly string[] {
@@ -59,7 +60,7 @@ function listReadThings(
   return pools.filter(({ member = 'cluster' }) => member === target).map((pool) => poolFields(pool).thing.id);
 }
 
-const describeKept = (ageMs: number | undefined): Pick<Fault, 'details'> =>
+const describeKeptValues = (ageMs: number | undefined): Pick<Fault, 'details'> =>
   ageMs === undefined
     ? {}
     : { details: [`rackwatch uses its last values, which are ${Math.round(ageMs / 1000)} s old.`] };
@@ -119,7 +120,10 @@ const rackwatchSeriesRepeated = defineFault({
   },
 });
 
-/** Without `rackwatch_impossible_samples`: Incus reports -1 for all that the cgroups of a healthy host do not count. */
+/**
+ * Leaves out `rackwatch_impossible_samples`, because even on a healthy host, Incus reports -1 for any value that the
+ * cgroups don't count.
+ */
 const refusedSamples = heldAs('samples_refused', '{__name__=~"rackwatch_(refused|trimmed)_samples"}');
 
 const rackwatchSamplesRefused = defineFault({

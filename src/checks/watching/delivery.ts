@@ -24,7 +24,10 @@ const accepted = recorded(
   ),
 );
 
-/** The counter has risen in each of three periods, which are longer than the `group_interval` of warnings. */
+/**
+ * The counter has risen in each of the last three 6-minute periods. A period is longer than the `group_interval` for
+ * warnings.
+ */
 const keepsRising = (counter: string) => promql`
   ${perReceiver(`increase(${counter}[6m])`)} > 0
   and ${perReceiver(`increase(${counter}[6m] offset 6m)`)} > 0
@@ -88,7 +91,10 @@ const deadReceivers = recorded(
   ],
 );
 
-/** The expression of Watchdog. @param receivers the label matchers of each receiver of critical alerts */
+/**
+ * The Watchdog expression, which fires as long as at least one receiver of critical alerts works.
+ * @param receivers the label matchers for each of those receivers
+ */
 export function whileAnyWorks(receivers: readonly string[]): string {
   const dead = receivers.map((matchers) => `${deadReceivers.name}{${matchers}}`);
   return dead.length > 0 ? `vector(1) unless on () (${dead.join(' and on () ')})` : 'vector(1)';

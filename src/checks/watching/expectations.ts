@@ -84,8 +84,8 @@ function describeMissing(missing: KnownThing, part: ClusterPart | undefined): Fa
 }
 
 function describeMissingDrive(thing: KnownThing, missing: readonly KnownThing[], facts: FactsView) {
-  const ofServer = missing.filter(({ member }) => member === thing.member);
-  const drive = listMissingDrives(ofServer, facts).find(({ known }) => known.includes(thing));
+  const missingOnServer = missing.filter(({ member }) => member === thing.member);
+  const drive = listMissingDrives(missingOnServer, facts).find(({ known }) => known.includes(thing));
   return (
     drive && {
       part: 'hardware' as const,

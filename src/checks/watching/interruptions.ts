@@ -41,7 +41,7 @@ const noReceiver: Fault = {
 function judgeAlertmanager({ alertmanager, reason }: Delivery, { activeAlerts = [] }: CheckContext): Fault | undefined {
   if (alertmanager === 'silent') return { ...silent, details: reason ? [reason] : [] };
   if (alertmanager !== 'no-watchdog') return undefined;
-  // Watchdog ends on purpose while these receivers fail.
+  // Watchdog stops firing on purpose while all receivers of critical alerts fail.
   const areFailing = activeAlerts.some(({ labels }) => labels['alertname'] === 'AlertmanagerNotificationsFailing');
   return areFailing ? noReceiver : noRules;
 }
@@ -49,13 +49,13 @@ function judgeAlertmanager({ alertmanager, reason }: Delivery, { activeAlerts = 
 function findInterruptions(context: CheckContext): readonly Fault[] {
   const { delivery } = context;
   if (!delivery) return [];
-  const ofAlertmanager = judgeAlertmanager(delivery, context);
-  if (delivery.scrapes !== 'missing') return ofAlertmanager ? [ofAlertmanager] : [];
+  const alertmanagerFault = judgeAlertmanager(delivery, context);
+  if (delivery.scrapes !== 'missing') return alertmanagerFault ? [alertmanagerFault] : [];
   // Without Prometheus, Watchdog is missing too.
-  return ofAlertmanager?.text === silent.text && delivery.reason ? [notScraped, ofAlertmanager] : [notScraped];
+  return alertmanagerFault?.text === silent.text && delivery.reason ? [notScraped, alertmanagerFault] : [notScraped];
 }
 
-/** A restart of any of the programs is no evidence of a repair. */
+/** Keeps the finding while delivery is `waiting`, because restarting one of the programs doesn't prove a repair. */
 const untilProved = awaitedIf(({ text }, { delivery }) => {
   if (text === notScraped.text) return delivery?.scrapes === 'waiting';
   return delivery?.alertmanager === 'waiting' && (delivery.scrapes !== 'missing' || delivery.reason !== undefined);

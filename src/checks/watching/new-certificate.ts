@@ -8,24 +8,29 @@ import { delay, template } from '../framework/template.ts';
 
 const pin = thingOf('program', 'rackwatch', 'pin');
 
-export const refusesCluster = ({ tlsError }: WatchedTarget): boolean => isClusterPinMismatch(tlsError?.message ?? '');
+export const hasClusterPinMismatch = ({ tlsError }: WatchedTarget): boolean =>
+  isClusterPinMismatch(tlsError?.message ?? '');
 
-/** For the `possibleCauses` of a read that has failed. */
-export const newCertificateOf = (target: WatchedTarget): readonly string[] => (refusesCluster(target) ? [pin.id] : []);
+/** Returns the changed certificate as a possible cause, for a read that has failed. */
+export const newCertificateOf = (target: WatchedTarget): readonly string[] =>
+  hasClusterPinMismatch(target) ? [pin.id] : [];
 
-const isOfLxd = ({ source }: WatchedTarget): boolean => source === 'lxd' || source === 'incus';
+const isLxdTarget = ({ source }: WatchedTarget): boolean => source === 'lxd' || source === 'incus';
 
-/** One member with another certificate may have been reinstalled, which `trust` does not repair. */
-const isOfOneMember = (watched: WatchedTarget): boolean =>
-  isOfLxd(watched) && (watched.target !== 'cluster' || watched.up);
+/** If only one member has a different certificate, it may have been reinstalled. `rackwatch trust` doesn't fix that. */
+const affectsOneMember = (watched: WatchedTarget): boolean =>
+  isLxdTarget(watched) && (watched.target !== 'cluster' || watched.up);
 
-/** Open connections keep the old certificate, so a source that runs commands in instances can notice it long before LXD. */
+/**
+ * Looks at the targets of all sources. Open connections keep the old certificate, so a source that runs commands in
+ * instances can notice the new one long before the LXD source does.
+ */
 function findNewCertificate({ targets }: CheckInput): readonly Fault[] {
-  const refused = targets.find((target) => refusesCluster(target) && !isOfOneMember(target));
-  if (!refused?.tlsError) return [];
-  const name = targets.find(isOfLxd)?.profile.title ?? 'LXD or Incus';
+  const mismatched = targets.find((target) => hasClusterPinMismatch(target) && !affectsOneMember(target));
+  if (!mismatched?.tlsError) return [];
+  const name = targets.find(isLxdTarget)?.profile.title ?? 'LXD or Incus';
   const text = `${name} has another certificate than the pinned one (run "rackwatch trust")`;
-  return [{ state: 'degraded', thing: pin, name, text, details: [refused.tlsError.message] }];
+  return [{ state: 'degraded', thing: pin, name, text, details: [mismatched.tlsError.message] }];
 }
 
 export const clusterCertificateChanged = defineFault({

@@ -23,7 +23,7 @@ function findOutdatedFiles({ runningFiles: files }: CheckContext): readonly Faul
   ];
 }
 
-/** A program that does not answer may return with its old files. */
+/** Keeps the finding while Prometheus or Alertmanager doesn't answer, because it may come back with its old files. */
 const untilCompared = awaitedIf(({ text }, { delivery, runningFiles: files }) => {
   if (!files) return true;
   const isUnknown = alertingPrograms.some((program) => files[program] === 'unknown' && text.includes(titles[program]));

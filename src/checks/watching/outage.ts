@@ -4,7 +4,10 @@ import { defineFault } from '../framework/definition.ts';
 import { onProcess, perFile, RANK, recorded } from '../framework/recordings.ts';
 import { cluster, promql, type Text, template } from '../framework/template.ts';
 
-/* The rules that carry the outages of src/verdict/outages to Alertmanager. They judge nothing. */
+/*
+ * These rules only pass outages on to Alertmanager. src/verdict/outages decides what counts as an outage.
+ * The "speaker" in the recorded names is the replica whose outages are reported.
+ */
 
 const SPEAKER = 'instance:rackwatch_replica_rank:speaker';
 const ANNOUNCED = 'outage:rackwatch_outage_info:announced';
@@ -27,15 +30,18 @@ const speaker = recorded(
   ['The one replica that reports outages. It keeps that task until another one is better, also while it is absent.'],
 );
 
-/** Records what the speaker exposes, and keeps it while the speaker is absent or starts. */
-const ofSpeaker = (name: string, expr: Text, source: Text, comment: readonly string[]) =>
+/** Records the speaker's series, and keeps their last values while the speaker is down or still starting. */
+const recordFromSpeaker = (name: string, expr: Text, source: Text, comment: readonly string[]) =>
   recorded(name, promql`(${expr}\nor ${name} unless ${onProcess} ${RANK} > 0) and ${onProcess} ${source}`, comment);
 
-/** Only rackwatch.yml records the speaker. Without that file there is no `Outage`, which then explains no alert. */
+/**
+ * Only rackwatch.yml records the speaker, and the other rule files read that series. Without rackwatch.yml the series
+ * is missing. That is intended: there is no `Outage` alert then, so it can't explain other alerts.
+ */
 export const speakers = perFile((file) => promql`${file === 'rackwatch' ? speaker : SPEAKER}`);
 
 export const explainedAlerts = perFile((file) =>
-  ofSpeaker(
+  recordFromSpeaker(
     `${file}:rackwatch_alert_explained_info:speaker`,
     `rackwatch_alert_explained_info{rule_file="${file}"}`,
     speakers,
@@ -43,7 +49,7 @@ export const explainedAlerts = perFile((file) =>
   ),
 );
 
-const outages = ofSpeaker(
+const outages = recordFromSpeaker(
   'instance:rackwatch_outage_info:speaker',
   promql`
     label_replace((rackwatch_outage_alias_info and on (${cluster}, alias) label_replace(ALERTS{alertname="Outage"}, "alias", "$1", "outage", "(.+)"))
@@ -72,8 +78,8 @@ const announced = recorded(
 /**
  * Alertmanager's example configurations let a critical alert mute a warning with the same `alertname` and `service`
  * (Debian), or the same `alertname` and `instance` (upstream). Only Debian's rule also compares the cluster.
- * A rule's label would replace an external label, so the templates prefer that. Both are empty for an outage that older
- * rules have announced.
+ * A rule's label would replace an external label with the same name, so the templates use the external label if there
+ * is one. The templates add neither label to an outage that older rules have announced.
  */
 const distinctLabels = {
   service: '{{ or $labels.service $externalLabels.service $labels.instance }}',

@@ -56,10 +56,10 @@ export function explainByOutdated(
     const { part, possibleCauses = [], state, subject, thing } = finding;
     const setting = causes.get(thing);
     if (!setting) return finding;
-    const isGuess = state === 'degraded' && part !== 'watching' && subject.kind !== 'missing';
+    const mayBeFalseAlarm = state === 'degraded' && part !== 'watching' && subject.kind !== 'missing';
     return {
       ...finding,
-      state: isGuess ? 'unknown' : state,
+      state: mayBeFalseAlarm ? 'unknown' : state,
       possibleCauses: [...new Set([settingThing(setting).id, ...possibleCauses])],
     };
   });

@@ -8,12 +8,12 @@ import { delay, template } from '../framework/template.ts';
 
 const cpu = thingOf('program', 'rackwatch', 'cpu');
 
-/** One good round of reads is no recovery. */
+/** How long the finding stays after the last overloaded read. One good round of reads doesn't prove a recovery. */
 const RECOVERY_MS = 120_000;
 
 const isStarved = ({ starvedAgeSeconds }: WatchedTarget): boolean => starvedAgeSeconds !== undefined;
 
-/** For the `possibleCauses` of a read that has failed, or has not ended yet. */
+/** Returns the overload as a possible cause, for a read that has failed or hasn't ended yet. */
 export const overloadOf = (target: WatchedTarget): readonly string[] =>
   isStarved(target) || target.lacksRecentRead ? [cpu.id] : [];
 

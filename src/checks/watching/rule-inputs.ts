@@ -3,7 +3,7 @@ import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import { heldMerged, onProcess, RANK } from '../framework/recordings.ts';
 import { cluster, promql, template } from '../framework/template.ts';
 
-/* Alerts for the cases in which the rules do not get the series of rackwatch as they expect them. */
+/* Alerts for when rackwatch's series are missing, or don't have the labels that the rules expect. */
 
 const withoutAlerts = heldMerged(
   'without_alerts',
@@ -32,16 +32,21 @@ export const rackwatchTooOld = defineFault({
   },
 });
 
-/** The rules select by these too. */
-const labelsOfRules = ['alert', 'away', 'explained', 'explained_by', 'outage', 'rule_file', 'sources', 'urgency'];
+/** Labels that the rules select by, in addition to the labels in the alert definitions. */
+const ruleLabels = ['alert', 'away', 'explained', 'explained_by', 'outage', 'rule_file', 'sources', 'urgency'];
 
-/** Common on targets, and harmless: `type` only describes an instance, and `zone` is checked where it occurs. */
-const tolerated = ['type', 'zone'];
+/**
+ * Labels that scrape targets often have, and that are usually harmless. `type` only describes an instance. `zone` only
+ * conflicts with DNS series, which the rule checks separately.
+ */
+const toleratedLabels = ['type', 'zone'];
 
-/** @param faults those whose labels a target must not have */
+/** @param faults the definitions whose alert labels must not be set on rackwatch's scrape target */
 export function defineLabelConflict(faults: readonly FaultDefinition[]): FaultDefinition {
-  const ofAlerts = faults.flatMap(({ alert }) => [...(alert.thingLabels ?? []), ...(alert.otherLabels ?? [])]);
-  const names = [...new Set([...ofAlerts, ...labelsOfRules])].filter((name) => !tolerated.includes(name)).toSorted();
+  const alertLabels = faults.flatMap(({ alert }) => [...(alert.thingLabels ?? []), ...(alert.otherLabels ?? [])]);
+  const names = [...new Set([...alertLabels, ...ruleLabels])]
+    .filter((name) => !toleratedLabels.includes(name))
+    .toSorted();
   const conflicts = heldMerged(
     'label_conflict',
     promql`
@@ -52,7 +57,7 @@ export function defineLabelConflict(faults: readonly FaultDefinition[]): FaultDe
     `,
     ['1 with the labels of a target that has one of ours. Otherwise the number of replicas whose labels differ.'],
   );
-  const found = (pattern: string) =>
+  const printMatchingLabels = (pattern: string) =>
     `{{ range $name, $_ := $labels }}{{ if match "^(${pattern})$" $name }} {{ $name }}{{ $isNamed = true }}{{ end }}{{ end }}`;
   return defineFault({
     name: 'RackwatchLabelConflict',
@@ -65,7 +70,7 @@ export function defineLabelConflict(faults: readonly FaultDefinition[]): FaultDe
       for: ['10m', 'the series of a changed target remain for five minutes'],
       summary: template`
         {{ if gt $value 1.0 }}The replicas of rackwatch have different labels in Prometheus{{ else -}}
-        The target of rackwatch has a label that its alerts need:{{ $isNamed := false }}${found(names.join('|'))}{{ if not $isNamed }} zone{{ end }}{{ end }}
+        The target of rackwatch has a label that its alerts need:{{ $isNamed := false }}${printMatchingLabels(names.join('|'))}{{ if not $isNamed }} zone{{ end }}{{ end }}
       `,
       description: template`
         {{ if gt $value 1.0 }}Each replica raises alerts of its own. Only instance, replica and job may differ.{{ else -}}

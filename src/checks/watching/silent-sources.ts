@@ -32,7 +32,7 @@ const silentTargets = findingsOfChecks(
   'FrrRouterSilent',
 );
 
-/** Ignores BMCs and switches, which work without the servers, and services, which are read less often. */
+/** Ignores BMCs and switches, because they work without the servers, and services, because they are read less often. */
 const ifAllAreSilent: SelectFindings = (findings, input) => {
   const targets = input.targets.filter(({ source }) => ['lxd', 'incus', 'ceph', 'ovn', 'frr'].includes(source));
   const mayAnswer = targets.some(
@@ -94,8 +94,11 @@ const targetSilent = defineFault({
   },
 });
 
-/** The servers do respond if only the list of instances fails, which is TargetSilent, or if they run Incus instead of LXD. */
-const isOfSilentServers = (finding: DatedFinding): boolean =>
+/**
+ * Excludes two cases in which the servers do respond: only the list of instances fails (TargetSilent reports that), or
+ * a setting is outdated, as when the servers now run Incus instead of LXD.
+ */
+const isAboutSilentServers = (finding: DatedFinding): boolean =>
   labelSetsOf(finding)[0]?.['target'] === 'cluster' && finding.cause?.check !== configurationOutdated.name;
 
 const clusterSilent = defineFault({
@@ -114,7 +117,7 @@ const clusterSilent = defineFault({
     for: ['3m', 'rackwatch uses any member; three minutes are longer than an election of the leader'],
     thingLabels: [],
     otherLabels: ['source'],
-    firesFor: findingsOfCheck('ClusterSilent', isOfSilentServers),
+    firesFor: findingsOfCheck('ClusterSilent', isAboutSilentServers),
     reports: lostServices,
     isAboutReach: true,
     summary: namingServers('LXD or Incus responds on no server'),
@@ -129,7 +132,10 @@ const clusterSilent = defineFault({
 const isMemberTarget = ({ keys: [source = '', target = ''] }: Thing): boolean =>
   ['lxd', 'incus'].includes(source) && !['cluster', 'instances'].includes(target);
 
-/** The check only reports a member without a worse fault, and none without a list of members. Its target is silent in any case. */
+/**
+ * The MemberSilent check skips a member that has a worse fault, and finds nothing without the member list. TargetSilent
+ * reports the member's target in both cases, so the alert also uses those findings.
+ */
 const silentMembers: SelectFindings = (findings) =>
   findings.filter(({ check, subject }) => check === 'TargetSilent' && isMemberTarget(subject));
 

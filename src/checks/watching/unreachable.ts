@@ -9,7 +9,7 @@ import { frrFacts } from '../../sources/frr/facts.ts';
 import type { CheckInput, Find, WatchedTarget } from '../framework/check.ts';
 import { actionWithHint, type Fault, type NamedFault } from '../framework/finding.ts';
 import { awaitedIf } from '../framework/missing-input.ts';
-import { newCertificateOf, refusesCluster } from './new-certificate.ts';
+import { hasClusterPinMismatch, newCertificateOf } from './new-certificate.ts';
 import { overloadOf } from './overload.ts';
 import { findSilentServers, lxdTargetsOf } from './silent-servers.ts';
 import { explainSilentCluster } from './stopped-daemons.ts';
@@ -40,13 +40,13 @@ function listCauses({ source, target }: WatchedTarget, facts: FactsView): Causes
 export function describeTlsError(watched: WatchedTarget): string | undefined {
   const { tlsError } = watched;
   if (tlsError?.kind !== 'pin') return tlsError && 'fails the TLS handshake or the check of its certificate';
-  const remedy = refusesCluster(watched) ? ' (run "rackwatch trust")' : '';
+  const remedy = hasClusterPinMismatch(watched) ? ' (run "rackwatch trust")' : '';
   return `has another certificate than the pinned one${remedy}`;
 }
 
 function describeProblem(watched: WatchedTarget, name: string): string {
   const { isOutdated, lacksRecentRead, profile, target } = watched;
-  // The target `instances` is a list that the server returns.
+  // The `instances` target is not a daemon, but a list that the server returns.
   const subject = target === 'instances' ? `the list of instances of ${profile.title}` : name;
   if (lacksRecentRead) return `${subject} ${isOutdated ? 'has not been read recently' : 'has not been read yet'}`;
   if (watched.otherServer) return `${subject} cannot be read, because the server runs ${watched.otherServer}`;
@@ -63,13 +63,13 @@ const describeLoginError = ({ loginError, source }: WatchedTarget): Partial<Faul
 function describeUnreachable(
   watched: WatchedTarget,
   { dependsOn, possibleCauses }: Causes,
-  ofServers: Partial<Fault> | undefined,
+  clusterFault: Partial<Fault> | undefined,
 ): readonly NamedFault[] {
   const { isOutdated, lacksRecentRead, profile, source, target, timeout, tlsError } = watched;
   const name = target === 'cluster' || target === source ? profile.title : `${profile.title} ${target}`;
   const thing = thingOf('target', source, target);
-  const text = ofServers?.text ?? describeProblem(watched, name);
-  // A member, a BMC and a switch have the name of their target.
+  const text = clusterFault?.text ?? describeProblem(watched, name);
+  // For a member, a BMC or a switch, the target's name is also the value of the `member` or `switch` label.
   const labels = { source, target, member: target, switch: target };
   const common = {
     name,
@@ -88,7 +88,7 @@ function describeUnreachable(
     ...partsOf(watched).map((part, index): NamedFault => {
       const unknownPart = { ...common, check, part, state: 'unknown' } as const;
       return index === 0
-        ? { ...unknownPart, thing, dependsOn: [clusterTargetId, ...dependsOn], isOutOfService: true, ...ofServers }
+        ? { ...unknownPart, thing, dependsOn: [clusterTargetId, ...dependsOn], isOutOfService: true, ...clusterFault }
         : { ...unknownPart, thing: partOf(thing, part), dependsOn: [thing.id] };
     }),
     {
@@ -103,17 +103,20 @@ function describeUnreachable(
   ];
 }
 
-/** The finding of the LXD target `cluster` reports on all servers. */
+/** The finding for LXD's `cluster` target describes the state of all servers. Undefined for any other target. */
 function describeCluster(watched: WatchedTarget, input: CheckInput): Partial<Fault> | undefined {
   if (watched.target !== 'cluster' || !lxdTargetsOf(input).includes(watched)) return undefined;
   return { ...findSilentServers(input)?.fault, ...explainSilentCluster(watched, input) };
 }
 
-/** If no server has answered since a restart, the members have no targets yet, and are as silent as their cluster. */
+/**
+ * If no server has answered since rackwatch restarted, the members have no targets yet. Each of them then gets a copy
+ * of the `cluster` target's state.
+ */
 function listUndiscoveredMembers({ targets, undiscovered = [] }: CheckInput): readonly WatchedTarget[] {
   const members: WatchedTarget[] = [];
   for (const { name, source } of undiscovered) {
-    const cluster = targets.find((one) => one.source === source && one.target === 'cluster');
+    const cluster = targets.find((watched) => watched.source === source && watched.target === 'cluster');
     if (cluster && !cluster.lacksRecentRead) members.push({ ...cluster, target: name });
   }
   return members;

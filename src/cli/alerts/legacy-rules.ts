@@ -6,7 +6,10 @@ import type { RuleSettings } from '../../rules/render.ts';
 import { groupsOf, type RuleFile, type RuleGroup } from '../../rules/rule.ts';
 import { readShipped } from '../configure/shipped.ts';
 
-/* Reads what release 0.6 has offered and no rule needs now. Those two files have no source, and do not change. */
+/*
+ * Loads the 0.6 rules that users' own queries may still need (recording.yml), and the 0.6 expressions that
+ * `rackwatch rules --set` prints (thresholds.yml). Neither file is generated, and neither changes.
+ */
 
 const withClusterLabel = (expr: string, name = 'cluster'): string =>
   expr.replaceAll(/"[^"]*"|\bcluster\b/g, (token) => (token === 'cluster' ? name : token));
@@ -30,7 +33,7 @@ export function withFrozenRecordings(files: readonly RuleFile[], settings: RuleS
   return [...files, { name: 'recording', comment, groups }].toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** By alert. `<KEY>` stands for a threshold. */
+/** Keyed by alert name. In an expression, `<KEY>` stands for a threshold. */
 export const readFrozenExpressions = (): ReadonlyMap<string, string> =>
   new Map(Object.entries(parse(readShipped('alerts/thresholds.yml'))));
 

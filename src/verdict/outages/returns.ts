@@ -1,6 +1,6 @@
 import type { CheckInput } from '../../checks/framework/check.ts';
 import { type DatedFinding, enumerate } from '../../checks/framework/finding.ts';
-import { lxdTargetsOf, refuses, rememberedMembers } from '../../checks/watching/silent-servers.ts';
+import { lxdTargetsOf, refusesConnections, rememberedMembers } from '../../checks/watching/silent-servers.ts';
 import { thingId } from '../../model/things.ts';
 import { isServerTrigger } from '../incidents/urgency.ts';
 import { findingsOf, type Verdict } from '../incidents/verdict.ts';
@@ -37,7 +37,7 @@ export function observeAbsence(
 
 function isRefusing({ name, subject }: DatedFinding, input: CheckInput): boolean {
   const targets = lxdTargetsOf(input).filter(({ target }) => subject.kind !== 'server' || target === name);
-  return targets.length > 0 && targets.every(refuses);
+  return targets.length > 0 && targets.every(refusesConnections);
 }
 
 const hasLeftovers = ({ lost, sinceMs }: Outage, verdict: Verdict): boolean =>

@@ -12,7 +12,7 @@ const bareHostPattern = /(?<=^(?!\[?(?:v1|v2|any):)|(?:^\[?|,\s*)(?:v1|v2|any):)
 
 export interface Address {
   readonly host: string;
-  /** A Ceph monitor has two. */
+  /** A Ceph monitor can have two ports, one for each protocol version. */
   readonly ports: readonly number[];
 }
 

@@ -7,7 +7,7 @@ import type { UpdateInput } from './input.ts';
 import { type Change, findSibling, valuesAt } from './settings.ts';
 
 /**
- * The cluster doesn't know the addresses of its BMCs, so a new one must be in the range of `--bmc`.
+ * The cluster doesn't know the addresses of its BMCs, so a moved BMC is only found within the `--bmc` range.
  * @param searched the number of addresses in that range
  */
 export async function findMovedBmcs(input: UpdateInput, searched: number, prompt: Prompt): Promise<readonly Change[]> {
@@ -29,7 +29,7 @@ export async function findMovedBmcs(input: UpdateInput, searched: number, prompt
   const members = new Set(silent.map(({ member }) => member));
   const moved = await assignBmcs(candidates, members, discovery.bmcs.length === searched, prompt);
   const targets = silent.flatMap((old) =>
-    moved.filter(({ member }) => member === old.member).map((one) => ({ ...old, ...one })),
+    moved.filter(({ member }) => member === old.member).map((movedBmc) => ({ ...old, ...movedBmc })),
   );
   const after = targets.length > 0 ? await read(targets as typeof bmc.targets) : undefined;
   return valuesAt(settings, 'sources.bmc.targets.address').flatMap((setting) => {

@@ -8,7 +8,7 @@ import type { UpdateInput } from './input.ts';
 import { findMemberAt } from './members.ts';
 import { type Change, listPathOf, type Setting } from './settings.ts';
 
-/** Checks each list of endpoints. Besides LXD or Incus itself, the routers and the discovered services have one. */
+/** Checks every `endpoints` list: the LXD or Incus source has one, and routers and discovered services can too. */
 export async function findMovedEndpoints(input: UpdateInput): Promise<readonly Change[]> {
   const endpoints = input.settings.filter(({ isKey, key }) => !isKey && /^sources\..*\.endpoints$/.test(key));
   const lists = [...groupBy(endpoints, (setting) => listPathOf(setting).join('.')).values()];
@@ -23,8 +23,8 @@ async function compareList(list: readonly Setting[], input: UpdateInput): Promis
   if (!connection || entries.length === 0) return [];
   const answers = await Promise.all(entries.map(({ value }) => askEndpoint(value, connection, input.lookups)));
   const silent = entries.filter((_, index) => !answers[index]);
-  const verdicts = await Promise.all(silent.map((entry) => isOfMember(entry, input)));
-  const outdated = silent.filter((_, index) => !verdicts[index]);
+  const belongsToMember = await Promise.all(silent.map((entry) => isMemberEndpoint(entry, input)));
+  const outdated = silent.filter((_, index) => !belongsToMember[index]);
   const isNewAccess =
     access.endpoint.startsWith('https:') && !entries.some(({ value }) => isSameEndpoint(value, access.endpoint));
   if (outdated.length === 0 && !(isNewAccess && (path.length === 3 || silent.length === entries.length))) return [];
@@ -34,16 +34,16 @@ async function compareList(list: readonly Setting[], input: UpdateInput): Promis
   const replacements = [...found.values()].filter((url) => !entries.some(({ value }) => isSameEndpoint(value, url)));
   // A silent endpoint may be a forwarded port of a member that is down.
   const isListed = (url: string) => entries.some(({ value }) => isSameEndpoint(value, url));
-  const isInDoubt = missing.some(({ isOnline, name, url }) => !isOnline && !found.has(name) && !isListed(url));
-  const pairs = pairSimilar(isInDoubt ? [] : outdated, replacements);
+  const mayBeOfflineMember = missing.some(({ isOnline, name, url }) => !isOnline && !found.has(name) && !isListed(url));
+  const pairs = pairSimilar(mayBeOfflineMember ? [] : outdated, replacements);
   return [
     ...[...pairs].map(([setting, to]) => ({ setting, to })),
     ...replacements.filter((url) => ![...pairs.values()].includes(url)).map((add) => ({ path, add })),
   ];
 }
 
-/** Such an endpoint is current, even if it is down or this host has no route to it. */
-async function isOfMember({ value }: Setting, input: UpdateInput): Promise<boolean> {
+/** A current member's endpoint is not outdated, even if the member is down or this host has no route to it. */
+async function isMemberEndpoint({ value }: Setting, input: UpdateInput): Promise<boolean> {
   const { clustered, members } = input.discovery.lxd;
   if (members.some(({ url }) => isSameEndpoint(url, value))) return true;
   const { hostname, port } = new URL(value);
@@ -53,14 +53,14 @@ async function isOfMember({ value }: Setting, input: UpdateInput): Promise<boole
   );
 }
 
-/** The trust and the credentials of the mapping at this path. Undefined if their files cannot be read. */
+/** The TLS settings and credentials that are configured at this path. Undefined if their files can't be read. */
 function connectionAt(path: readonly string[], { config, discovery: { access } }: UpdateInput): Connection | undefined {
-  let keys: unknown = config;
-  for (const step of path) keys = (keys as Readonly<Record<string, unknown>> | undefined)?.[step];
-  if (path[1] === 'frr') keys = mergeAccess((config.sources['frr'] as FrrConfig).lxd, keys ?? {});
+  let section: unknown = config;
+  for (const step of path) section = (section as Readonly<Record<string, unknown>> | undefined)?.[step];
+  if (path[1] === 'frr') section = mergeAccess((config.sources['frr'] as FrrConfig).lxd, section ?? {});
   try {
-    const options = loadHttpOptions((keys ?? {}) as AccessConfig);
-    // The file does not name the key of a new token yet.
+    const options = loadHttpOptions((section ?? {}) as AccessConfig);
+    // A key that was just created with a trust token isn't in the configuration file yet.
     if (path.length > 2 || !access.isNew || !access.certificate || !access.keyFile) return options;
     return { ...options, identity: readIdentity(access.certificate, access.keyFile) };
   } catch {

@@ -43,18 +43,18 @@ export async function offerUpdates(file: ConfigFile, discovery: Discovery, searc
   }
   const input = read();
   const moved = await Promise.all([findMovedEndpoints(input), findMovedMembers(input), findMovedServers(input)]);
-  const ofBmcs = await findMovedBmcs(input, bmcAddresses.length, prompt);
-  await offer('The cluster has new addresses:', [...findMovedSocket(input), ...moved.flat(), ...ofBmcs]);
+  const movedBmcs = await findMovedBmcs(input, bmcAddresses.length, prompt);
+  await offer('The cluster has new addresses:', [...findMovedSocket(input), ...moved.flat(), ...movedBmcs]);
   await offer('These members have been renamed:', await findRenamedMembers(read()));
   await offer('These BGP roles are outdated:', await findChangedRoles(read()));
   return file.load();
 }
 
-/** The options of `init` can name another server than the file does, such as a second daemon on this host. */
+/** The `init` options can point to a different server than the configuration file, such as a second local daemon. */
 async function isOtherCluster(input: UpdateInput): Promise<boolean> {
   const { endpoints = [], fingerprint } = configuredAccess(input.config) ?? {};
-  const { fingerprint: present } = input.discovery.access;
-  if (fingerprint !== undefined && present !== undefined) return fingerprint !== present;
+  const { fingerprint: foundFingerprint } = input.discovery.access;
+  if (fingerprint !== undefined && foundFingerprint !== undefined) return fingerprint !== foundFingerprint;
   const former = findFormerServer(input);
   const sockets = former ? endpoints.filter((endpoint) => endpoint.startsWith('unix:')) : [];
   const answers = await Promise.all(sockets.map((endpoint) => askEndpoint(endpoint, {}, input.lookups)));

@@ -5,23 +5,23 @@ import { type Change, findSibling, valuesAt } from './settings.ts';
 
 export const NODE_KEY = 'sources.node.targets.url';
 
-/** The addresses in entries that also name their member. */
+/** Settings that hold an address and have a `member` key next to them. */
 const addressKeys = [NODE_KEY, 'sources.ovn.vswitches.database'];
 
 /** The members that have this address or host name now. */
 export async function listMembersAt(host: string, { discovery, lookups }: UpdateInput): Promise<readonly string[]> {
   const hosts = await resolveHost(host, lookups);
-  const owners: string[] = [];
-  for (const [member, own] of listMemberHosts(discovery.lxd, discovery.access.endpoint)) {
-    const addresses = (await Promise.all(own.map((name) => resolveHost(name, lookups)))).flat();
-    if (addresses.some((address) => hosts.includes(address))) owners.push(member);
+  const matchingMembers: string[] = [];
+  for (const [member, memberHosts] of listMemberHosts(discovery.lxd, discovery.access.endpoint)) {
+    const addresses = (await Promise.all(memberHosts.map((name) => resolveHost(name, lookups)))).flat();
+    if (addresses.some((address) => hosts.includes(address))) matchingMembers.push(member);
   }
-  return owners;
+  return matchingMembers;
 }
 
 export async function findMemberAt(host: string, input: UpdateInput): Promise<string | undefined> {
-  const owners = await listMembersAt(host, input);
-  return owners.length === 1 ? owners[0] : undefined;
+  const matchingMembers = await listMembersAt(host, input);
+  return matchingMembers.length === 1 ? matchingMembers[0] : undefined;
 }
 
 export function listMemberEntries({ settings }: UpdateInput) {
@@ -34,16 +34,16 @@ export function listMemberEntries({ settings }: UpdateInput) {
     });
 }
 
-/** Finds the entries of members whose service has left the configured address, and listens on one of the member's own. */
+/** Finds the entries whose service has moved from the configured address to one of the member's current addresses. */
 export async function findMovedMembers(input: UpdateInput): Promise<readonly Change[]> {
   const { discovery, lookups } = input;
   const hostsByMember = listMemberHosts(discovery.lxd, discovery.access.endpoint);
   const searches = listMemberEntries(input).map(async ({ address, member, setting }): Promise<Change | undefined> => {
-    const owner = await findMemberAt(address.host, input);
+    const memberAtAddress = await findMemberAt(address.host, input);
     const hosts = hostsByMember.get(member) ?? [];
-    if (owner === member || hosts.includes(address.host)) return undefined;
-    // If members have swapped their addresses, the wrong one answers.
-    if (owner === undefined && (await acceptsConnections(address, lookups))) return undefined;
+    if (memberAtAddress === member || hosts.includes(address.host)) return undefined;
+    // An answer only confirms an address that no other member has. After a swap of addresses, the wrong member answers.
+    if (memberAtAddress === undefined && (await acceptsConnections(address, lookups))) return undefined;
     for (const host of hosts)
       if (await acceptsConnections({ ...address, host }, lookups))
         return { setting, to: withHost(setting.value, host) };

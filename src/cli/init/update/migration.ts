@@ -5,7 +5,7 @@ import { sourcesIn } from '../configured-sources.ts';
 import type { UpdateInput } from './input.ts';
 import { type Change, valuesAt } from './settings.ts';
 
-/** The source of the configuration, if the cluster runs the other server now. */
+/** Returns `lxd` if that source is configured but the cluster now runs Incus, and `incus` in the opposite case. */
 export function findFormerServer({ config, discovery }: UpdateInput): ServerName | undefined {
   const other = discovery.lxd.server === 'incus' ? 'lxd' : 'incus';
   return config.sources[other] ? other : undefined;
@@ -26,26 +26,26 @@ export async function findMigration(input: UpdateInput): Promise<readonly Change
   return [...changes, ...findMovedSocket(input), ...(await findGatewayNames(former, input))];
 }
 
-/** Incus and each package of LXD have their own socket. */
+/** The socket path differs between Incus and each LXD package, so a migration leaves the old path behind. */
 export function findMovedSocket({ discovery: { access }, lookups, settings }: UpdateInput): readonly Change[] {
   if (!access.endpoint.startsWith('unix://')) return [];
-  const own = ['lxd', 'incus'].flatMap((server) => valuesAt(settings, `sources.${server}.endpoints`));
-  const gone = own
+  const endpoints = ['lxd', 'incus'].flatMap((server) => valuesAt(settings, `sources.${server}.endpoints`));
+  const missingSockets = endpoints
     .map(({ value }) => value)
     .filter(
       (url) => url.startsWith('unix://') && url !== access.endpoint && !lookups.exists(url.slice('unix://'.length)),
     );
   const changes: Change[] = [];
   for (const setting of settings) {
-    if (gone.includes(setting.value)) changes.push({ setting, to: access.endpoint });
+    if (missingSockets.includes(setting.value)) changes.push({ setting, to: access.endpoint });
     // Release 0.1.0 had `socket: PATH`.
-    else if (gone.includes(`unix://${setting.value}`))
+    else if (missingSockets.includes(`unix://${setting.value}`))
       changes.push({ setting, to: access.endpoint.slice('unix://'.length) });
   }
   return changes;
 }
 
-/** A bridge without `dns.domain` takes the name of the server as its domain. */
+/** A bridge without `dns.domain` uses `lxd` or `incus` as its domain, so a migration changes its gateway's name. */
 async function findGatewayNames(former: ServerName, input: UpdateInput): Promise<readonly Change[]> {
   const { config, discovery, lookups, settings } = input;
   const old = gatewayNameOf({}, former);

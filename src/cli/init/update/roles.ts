@@ -5,12 +5,12 @@ import { Progress } from '../progress.ts';
 import type { UpdateInput } from './input.ts';
 import { type Change, valuesAt } from './settings.ts';
 
-/** Reads the configured routers, and finds the roles that peers with another AS number or name have taken over. */
+/** Reads the configured routers, and finds the BGP roles whose peers now have a different AS number or name. */
 export async function findChangedRoles({ config, lookups, settings }: UpdateInput): Promise<readonly Change[]> {
   const { frr } = sourcesIn(config);
   if (!frr || Object.values(frr.roles).flat().length === 0) return [];
-  const trial = lookups.readSources({ frr: { ...frr, prefixes: Object.values(defaultRoutes) } });
-  const { facts } = await new Progress().watch('BGP peers', trial);
+  const pendingRead = lookups.readSources({ frr: { ...frr, prefixes: Object.values(defaultRoutes) } });
+  const { facts } = await new Progress().watch('BGP peers', pendingRead);
   const answers = facts?.of(frrFacts).filter(({ up }) => up) ?? [];
   const routers = frr.routers.map(({ name }) => answers.find(({ target }) => target === name)?.facts ?? {});
   const changes: Change[] = [];

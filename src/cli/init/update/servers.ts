@@ -5,12 +5,12 @@ import type { UpdateInput } from './input.ts';
 import { findMemberAt } from './members.ts';
 import { type Change, listPathOf, type Setting, valuesAt } from './settings.ts';
 
-/** A list of the configuration whose entries don't name their member. */
+/** A list in the configuration whose entries don't name their member. */
 interface ServerList {
   readonly key: string;
   /** The servers that the cluster reports. */
   readonly reported: readonly string[];
-  /** Whether they include the servers that are down. */
+  /** Whether `reported` includes the servers that are down. */
   readonly isComplete?: boolean;
   /** Whether a reported server works even if it refuses connections, as a standby manager does since Ceph 18.2. */
   readonly mayRefuse?: boolean;
@@ -52,8 +52,8 @@ function listEntries(key: string, { settings }: UpdateInput): readonly Entry[] {
 async function compareList(list: ServerList, input: UpdateInput): Promise<readonly Change[]> {
   const entries = listEntries(list.key, input);
   const reported = list.reported.flatMap((text) => parseAddress(text)?.host ?? []);
-  const verdicts = await Promise.all(entries.map((entry) => isOutdated(entry, reported, list, input)));
-  const outdated = entries.filter((_, index) => verdicts[index]);
+  const isEntryOutdated = await Promise.all(entries.map((entry) => isOutdated(entry, reported, list, input)));
+  const outdated = entries.filter((_, index) => isEntryOutdated[index]);
   const [example] = outdated;
   if (!example) return [];
   const machineOf = async (host: string) => (await findMemberAt(host, input)) ?? host;
@@ -67,19 +67,19 @@ async function compareList(list: ServerList, input: UpdateInput): Promise<readon
     covered.add(machine);
   }
   // A member that is down doesn't report its other addresses, so a silent entry may be one of them.
-  const isInDoubt =
+  const mayBeOfflineMember =
     !list.isComplete && input.discovery.lxd.members.some(({ isOnline, name }) => !isOnline && !covered.has(name));
-  return toChanges(isInDoubt ? [] : outdated, replacements, example);
+  return toChanges(mayBeOfflineMember ? [] : outdated, replacements, example);
 }
 
 async function isOutdated({ address }: Entry, reported: readonly string[], list: ServerList, input: UpdateInput) {
   const hosts = await resolveHost(address.host, input.lookups);
   if (hosts.some((host) => reported.includes(host))) return false;
-  if (!list.isComplete && (await isOfCluster(hosts, input))) return false;
+  if (!list.isComplete && (await belongsToCluster(hosts, input))) return false;
   return !(await acceptsConnections(address, input.lookups));
 }
 
-async function isOfCluster(hosts: readonly string[], input: UpdateInput): Promise<boolean> {
+async function belongsToCluster(hosts: readonly string[], input: UpdateInput): Promise<boolean> {
   const { ceph, lxd } = input.discovery;
   const others = [...lxd.members, ...lxd.cephInstances].flatMap(({ host = '', otherAddresses }) => [
     host,
@@ -89,24 +89,24 @@ async function isOfCluster(hosts: readonly string[], input: UpdateInput): Promis
   return hosts.some((host) => known.includes(host)) || (await findMemberAt(hosts[0] ?? '', input)) !== undefined;
 }
 
-/** The hosts that listen on the same ports as an entry. Those that the cluster reports come first. */
-async function findWorking(like: Address, reported: readonly string[], list: ServerList, input: UpdateInput) {
+/** The hosts that listen on a port of `example`. Hosts that the cluster reports come first. */
+async function findWorking(example: Address, reported: readonly string[], list: ServerList, input: UpdateInput) {
   const { access, lxd } = input.discovery;
-  const ofMembers = list.isComplete ? [] : [...listMemberHosts(lxd, access.endpoint).values()].flat();
-  const hosts = [...new Set([...reported, ...ofMembers])];
-  const answers = await Promise.all(hosts.map((host) => acceptsConnections({ ...like, host }, input.lookups)));
+  const memberHosts = list.isComplete ? [] : [...listMemberHosts(lxd, access.endpoint).values()].flat();
+  const hosts = [...new Set([...reported, ...memberHosts])];
+  const answers = await Promise.all(hosts.map((host) => acceptsConnections({ ...example, host }, input.lookups)));
   return hosts.filter((host, index) => answers[index] || (list.mayRefuse && reported.includes(host)));
 }
 
-/** An outdated entry without a replacement stays. */
+/** An outdated entry is left unchanged if there is no replacement for it. */
 function toChanges(outdated: readonly Entry[], hosts: readonly string[], example: Entry): readonly Change[] {
   const pairs = pairSimilar(outdated, hosts);
   const changes: Change[] = [];
   for (const [{ settings }, host] of pairs)
     for (const setting of settings) changes.push({ setting, to: withHost(setting.value, host) });
-  const [model] = example.settings as readonly [Setting];
-  const path = listPathOf(model).slice(0, 3);
+  const [exampleSetting] = example.settings as readonly [Setting];
+  const path = listPathOf(exampleSetting).slice(0, 3);
   for (const host of hosts)
-    if (![...pairs.values()].includes(host)) changes.push({ path, add: withHost(model.value, host) });
+    if (![...pairs.values()].includes(host)) changes.push({ path, add: withHost(exampleSetting.value, host) });
   return changes;
 }

@@ -15,7 +15,7 @@ export interface Setting {
 
 export type Change =
   | { readonly setting: Setting; readonly to: string | number }
-  /** A further entry of a list, or with `isValue` a key that is not set yet. */
+  /** Adds an entry to a list. With `isValue`, sets a key that doesn't exist yet. */
   | { readonly path: readonly string[]; readonly add: string | number; readonly isValue?: true };
 
 export function listSettings(text: string): readonly Setting[] {
@@ -47,13 +47,15 @@ export function findSibling(settings: readonly Setting[], { path }: Setting, nam
   return settings.find((setting) => !setting.isKey && setting.path.join('.') === wanted);
 }
 
-/** The path of the list that a value is in. A single value can stand for a list. */
+/** The path of the list that contains a value. A list with one entry may be written as a plain value. */
 export const listPathOf = ({ path }: Setting): readonly string[] =>
   /^\d+$/.test(path.at(-1) ?? '') ? path.slice(0, -1) : path;
 
 /** Replaces values in place, so that the rest of their lines stays as it is. */
 export function applyChanges(oldText: string, changes: readonly Change[]): string {
-  const replacements = new Map(changes.flatMap((one) => ('setting' in one ? [[one.setting.node, one.to]] : [])));
+  const replacements = new Map(
+    changes.flatMap((change) => ('setting' in change ? [[change.setting.node, change.to]] : [])),
+  );
   let text = withPlainSpaces(oldText);
   for (const [node, value] of [...replacements].sort(([a], [b]) => startOf(b) - startOf(a))) {
     const old = text.slice(startOf(node), node.range?.[1]);
@@ -74,12 +76,15 @@ export function applyChanges(oldText: string, changes: readonly Change[]): strin
 
 const startOf = ({ range }: Scalar): number => range?.[0] ?? 0;
 
-/** Inside of `[...]`, the brackets of an IPv6 address need quotes. A plain old value with brackets isn't in there. */
+/**
+ * Keeps the quoting style of the old value where possible. An IPv6 address in brackets needs quotes inside a YAML
+ * `[...]` list. If the old value had brackets but no quotes, it isn't in such a list, so brackets are safe.
+ */
 function quoteLike({ source = '', type }: Scalar, value: string | number): string {
   if (typeof value === 'number') return String(value);
   const isSimple = /^[ -&(-~]+$/.test(value);
   if (isSimple && type === 'QUOTE_SINGLE') return `'${value}'`;
-  const unquoted = source.includes('[') ? value.replaceAll(/[[\]]/g, '') : value;
-  const isPlain = type === 'PLAIN' && /^[\w:/.-]+$/.test(unquoted) && stringify(unquoted) === `${unquoted}\n`;
+  const textToCheck = source.includes('[') ? value.replaceAll(/[[\]]/g, '') : value;
+  const isPlain = type === 'PLAIN' && /^[\w:/.-]+$/.test(textToCheck) && stringify(textToCheck) === `${textToCheck}\n`;
   return isPlain ? value : JSON.stringify(value);
 }
