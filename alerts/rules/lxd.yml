@@ -551,7 +551,7 @@ groups:
         keep_firing_for: 3m
         labels: { severity: none, component: instances }
         annotations:
-          summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }} is stopped, but would start with its server'
+          summary: '{{ reReplaceAll "(^| )default/" "$1" $labels.name }} is stopped, but will start when its server boots'
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceStartsAtBoot', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}

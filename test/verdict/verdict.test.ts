@@ -97,7 +97,7 @@ test('the cluster is only ok if all configured sources answer and report no faul
 test('information is shown, and makes no part degraded', () => {
   const verdict = verdictOf(withCluster({ projectUse: [{ project: 'p', resource: 'memory', usedRatio: 1 }] }));
   expect([verdict.sentence, bad(verdict)]).toEqual(['All is well.', {}]);
-  expect(textOf(renderAt('/', {}, { verdict }))).toContain('1 note project p uses 100 % of its limit of memory');
+  expect(textOf(renderAt('/', {}, { verdict }))).toContain('1 note project p uses 100 % of its memory limit');
 });
 
 test('a cluster without configured sources is unknown, not ok', () => {

@@ -76,7 +76,7 @@ const projectQuotaNear = defineFault({
           name: `${resource} of ${project}`,
           labels: { project, resource },
           value: usedRatio,
-          text: `project ${project} uses ${percent(usedRatio)} of its limit of ${resource}`,
+          text: `project ${project} uses ${percent(usedRatio)} of its ${resource} limit`,
         })),
     ),
   },

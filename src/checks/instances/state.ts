@@ -201,8 +201,8 @@ const instanceStartsAtBoot = defineFault({
           thing: instanceThing(instance),
           name: instanceName(instance),
           member: instance.member,
-          text: `${instanceName(instance)} is stopped, but would start with its server`,
-          plural: 'instances are stopped, but would start with their server',
+          text: `${instanceName(instance)} is stopped, but will start when its server boots`,
+          plural: 'instances are stopped, but will start when their server boots',
         })),
   },
   alert: {
@@ -211,7 +211,7 @@ const instanceStartsAtBoot = defineFault({
     severity: 'none',
     comment: ['Notifies nobody, because the owner may want it that way.'],
     for: ['30m', 'time to start an instance after its import'],
-    summary: '{{ $labels.name }} is stopped, but would start with its server',
+    summary: '{{ $labels.name }} is stopped, but will start when its server boots',
     description: template`
       An imported backup or a restored snapshot has the power state of its original. If the instance is only a spare
       copy, set boot.autostart=false, or it starts at the next boot with the addresses of its original.
