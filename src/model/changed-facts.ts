@@ -19,7 +19,7 @@ export const changeFacts = <F extends object>(
   change: (facts: Partial<F>) => Partial<F>,
 ): TargetFacts<F> => ({ ...target, facts: { ...target.facts, ...change(target.facts) } });
 
-/** Returns the facts in which `change` is applied to each instance, and the same view if it has changed none. */
+/** Returns a view in which `change` is applied to each instance. Returns the same view if no instance has changed. */
 export function changeInstances(facts: FactsView, change: (instance: InstanceFacts) => InstanceFacts): FactsView {
   const changed = changeTargets(facts, lxdFacts, (target) => {
     const instances = target.facts.instances?.map(change);

@@ -6,7 +6,7 @@ import { matchMembers } from './members/joins/match-members.ts';
 import { rememberedTargets } from './probes/remembered.ts';
 import { probeTargets } from './probes/targets.ts';
 
-/** What each source learns from the facts of the others, by its name. */
+/** The data that each source needs from the facts of other sources, by source name. */
 export function deriveForSources(
   facts: FactsView,
   earlier: MemberNames,

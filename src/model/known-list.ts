@@ -25,7 +25,10 @@ export const currentList = <F extends object, K extends ListKey<F>>(
     key,
   ) ?? [];
 
-/** Like `knownList`, but undefined unless the lists are current and complete. Only this shows that something is gone. */
+/**
+ * Like `knownList`, but undefined unless the lists are current and complete. Only such a list proves that an item is
+ * gone.
+ */
 export function completeList<F extends object, K extends ListKey<F>>(
   facts: FactsView,
   source: FactsOf<F>,

@@ -21,7 +21,7 @@ export const thingOf = (kind: ThingKind, ...keys: readonly string[]): Thing => (
 
 export const partOf = (whole: Thing, ...keys: readonly string[]): Thing => thingOf(whole.kind, ...whole.keys, ...keys);
 
-/** The ids of the thing and of all that it is a part of. A thing without keys stands for all things of its kind. */
+/** The ids of the thing and of everything that contains it. A thing without keys stands for all things of its kind. */
 export const idsOfWholes = ({ id, keys, kind }: Thing): readonly string[] => [
   id,
   ...keys.map((_, length) => thingId(kind, ...keys.slice(0, length))),

@@ -12,21 +12,21 @@ export interface Origin {
   readonly part: ClusterPart;
 }
 
-/** One message of a system. Its source lists it in many cycles. */
+/** A message from a monitored system. Its source returns the same message in many read cycles. */
 export interface Message extends Origin {
   /** Unique within the source, and the same after a restart. */
   readonly id: string;
   readonly atMs: number;
   readonly source: string;
   readonly level: (typeof eventLevels)[number];
-  /** Foreign text. It must not become a label. */
+  /** Untrusted text from the monitored system. Never use it as a label value. */
   readonly text: string;
   /** Number of repetitions, if the system counts them. */
   readonly count?: number;
   readonly failedStart?: { readonly error: string; readonly isNew: boolean };
 }
 
-/** A message with its repetitions. `id`, `atMs` and `text` are those of the last one. */
+/** A message with its repetitions. `id`, `atMs` and `text` come from the last repetition. */
 export interface SystemEvent extends Omit<Message, 'failedStart'> {
   readonly firstAtMs: number;
   readonly count: number;

@@ -9,14 +9,17 @@ import { networkTitle } from '../network/index-of-networks.ts';
 import { thingOf } from '../things.ts';
 import type { Message } from './event.ts';
 
-/** Gateways that have left a member which is online. OVN does that without a message if tunnels to the member fail. */
+/**
+ * Returns a message for each gateway that has left an online member. OVN moves a gateway without any message if the
+ * tunnels to its member fail.
+ */
 export function gatewayMessages(facts: FactsView, before: readonly GatewayFacts[], nowMs: number): readonly Message[] {
   const formerChassis = new Map(before.map(({ active, logicalPort }) => [logicalPort, active]));
   return currentList(facts, ovnFacts, 'gateways').flatMap(({ active, candidates, logicalPort, network }): Message[] => {
     const former = formerChassis.get(logicalPort);
     if (!former || former.chassis === active?.chassis || !isInUse(facts, former.member)) return [];
-    const [formerRank = -1, rank = -1] = [former, active].map((one) =>
-      candidates.findIndex(({ chassis }) => chassis === one?.chassis),
+    const [formerRank = -1, rank = -1] = [former, active].map((host) =>
+      candidates.findIndex(({ chassis }) => chassis === host?.chassis),
     );
     // OVN also moves a gateway when a chassis with a higher priority returns or joins.
     const isFailover = formerRank >= 0 && rank > formerRank;
@@ -35,7 +38,7 @@ export function gatewayMessages(facts: FactsView, before: readonly GatewayFacts[
 
 function isInUse(facts: FactsView, name: string): boolean {
   const view = viewCluster(facts);
-  const member = view.members?.find((one) => one.name === name);
+  const member = view.members?.find((candidate) => candidate.name === name);
   // A dead member is listed as online until it has missed its heartbeats.
   if (view.reachable.get(name) === false) return false;
   return member?.status === 'online' && !isMemberDown(facts, name) && !reportedPhase(member, view);

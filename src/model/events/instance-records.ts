@@ -9,7 +9,7 @@ export interface InstanceRecord {
   /** `PROJECT/NAME` */
   readonly instance: string;
   readonly uuid?: string | undefined;
-  /** By the clock of the server. */
+  /** Time of the event, according to the server's clock. */
   readonly atMs: number;
   readonly noticedAtMs: number;
   /** The instance has never run. */
@@ -22,14 +22,14 @@ export interface Present {
 }
 
 const MAX_RECORDS = 2000;
-/** A list of instances that arrives within this time may be from before the event. */
+/** An instance list that arrives within this time after an event may still show the state before the event. */
 const LIST_DELAY_MS = 30_000;
 
 /** The records by the current name of their instance. */
 export const byInstance = <R extends InstanceRecord>(records: readonly R[], facts: FactsView): Map<string, R> =>
   new Map(records.map((record) => followRename(record, facts)).map((record) => [record.instance, record]));
 
-/** The records that still apply. Returns `known` if those are the same. */
+/** Returns the records that still apply, or `known` itself if nothing has changed. */
 export function openRecords<R extends InstanceRecord>(
   records: ReadonlyMap<string, R>,
   known: readonly R[],
@@ -55,7 +55,7 @@ function hasEnded(record: InstanceRecord, { facts, nowMs }: Present): boolean {
   return isReplaced || Math.round(1000 * lastUsedAt) > record.atMs || (isLater && isRunning(instance));
 }
 
-/** Returns the facts in which `mark` has changed each instance with a record. */
+/** Returns a view in which `mark` is applied to each instance that has a record. */
 export function markInstances<R extends InstanceRecord>(
   facts: FactsView,
   records: readonly R[],

@@ -63,7 +63,7 @@ export const lxdMessages = (facts: FactsView): readonly Message[] =>
 /** An operation can fail shortly before the stop that it causes is recorded. */
 const MAX_FAILURE_LEAD_MS = 60_000;
 
-/** The last operation on a stopped instance that has failed with or after its stop, with its error. */
+/** Describes the last operation on a stopped instance that failed during or after the stop, including its error. */
 export function describeLastFailure(facts: FactsView, instance: InstanceFacts): string | undefined {
   const { lastUsedAt = 0, name, project, requestedStopAtMs = 0, stoppedAtMs = 0 } = instance;
   const sinceMs = Math.max(1000 * lastUsedAt, Math.max(requestedStopAtMs, stoppedAtMs) - MAX_FAILURE_LEAD_MS);

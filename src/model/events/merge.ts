@@ -5,20 +5,23 @@ import { bmcFacts } from '../../sources/bmc/facts.ts';
 import type { Message, SystemEvent } from './event.ts';
 
 export const MAX_EVENT_AGE_MS = 30 * DAY_MS;
-/** For each source and level, so that a flood of warnings displaces no error. */
+/** The limit applies to each source and level separately, so that a flood of warnings cannot push out errors. */
 const MAX_EVENTS = 100;
 const MAX_EVENTS_OF_THING = 20;
 
-/** Times, durations, random ids, and numbers that are no part of a name such as `osd.3`, `web-1` or an IP address. */
+/**
+ * Matches times, durations, random ids, and numbers that are not part of a name such as `osd.3`, `web-1` or an IP
+ * address.
+ */
 const variable =
   /\d{4}-\d\d-\d\dT\S+|osd_op\(.*\)|(?<![\w.-])\d+(\.\d+)?m?s\b|(?<![\w.-])\d+(\.\d{3,})?(?![\w.])|[\da-f][\da-f-]{7,}/g;
 
-/** The same for repetitions. In the log of a BMC, a number names a part. */
+/** Repetitions of a message have the same key. BMC messages keep their numbers, which identify the hardware part. */
 const keyOf = ({ source, text, thing }: Pick<Message, 'source' | 'text' | 'thing'>): string =>
   `${source} ${thing.id} ${source === bmcFacts.source ? text : text.replaceAll(variable, '#')}`;
 
 /**
- * Adds the messages that the events do not count yet, and returns them as `added`.
+ * Merges the messages that are not counted yet into the events. `added` has the last new message of each event.
  * @param messages oldest first within each source
  * @returns the newest event first
  */
@@ -29,11 +32,11 @@ export function mergeMessages(known: readonly SystemEvent[], messages: readonly 
   const added: Message[] = [];
   for (const [key, repetitions] of groupBy(recent, keyOf)) {
     const event = events.get(key);
-    const news = event ? messagesAfter(event, repetitions) : repetitions;
-    const [first, last] = [news[0], news.at(-1)];
+    const newMessages = event ? messagesAfter(event, repetitions) : repetitions;
+    const [first, last] = [newMessages[0], newMessages.at(-1)];
     if (!first || !last) continue;
     const { failedStart: _, ...fields } = last;
-    const count = Math.max((event?.count ?? 0) + news.length, last.count ?? 0);
+    const count = Math.max((event?.count ?? 0) + newMessages.length, last.count ?? 0);
     // An event from a clock that is ahead would not expire.
     const times = { atMs: Math.min(last.atMs, nowMs), firstAtMs: event?.firstAtMs ?? Math.min(first.atMs, nowMs) };
     events.set(key, { ...fields, ...times, count, isExplained: false });
@@ -50,7 +53,7 @@ function newest(events: readonly SystemEvent[], max: number, groupOf: (event: Sy
   return [...groups.values()].flatMap((group) => group.sort(newestFirst).slice(0, max)).sort(newestFirst);
 }
 
-/** Prefers the id to the time, because clocks are set back. */
+/** Finds the new messages by id if possible, because a clock can be set back. */
 function messagesAfter(event: SystemEvent, messages: readonly Message[]): readonly Message[] {
   const index = messages.findLastIndex(({ id }) => id === event.id);
   return index >= 0 ? messages.slice(index + 1) : messages.filter(({ atMs }) => atMs > event.atMs);

@@ -16,10 +16,11 @@ export const listMessages = (facts: FactsView): readonly Message[] => [
 
 const cephMessages = (facts: FactsView): readonly Message[] =>
   currentList(facts, cephFacts, 'log').map(({ atMs, daemon, id, level, member, text }) => {
-    // Monitors and managers log on behalf of the cluster, and begin with the OSD if they mean one.
+    // Monitors and managers log on behalf of the cluster. A message about an OSD begins with the OSD's name.
     const name = /^osd\.\d+\b/.exec(text)?.[0] ?? daemon;
     const [, kind, key = ''] = /^(osd|mon|mgr|mds)\.(.+)$/.exec(name) ?? [];
-    const osd = kind === 'osd' ? knownList(facts, cephFacts, 'osds')?.find((one) => one.id === key) : undefined;
+    const osd =
+      kind === 'osd' ? knownList(facts, cephFacts, 'osds')?.find((candidate) => candidate.id === key) : undefined;
     const thing = kind ? thingOf(kind as ThingKind, key) : thingOf('ceph');
     return {
       id,

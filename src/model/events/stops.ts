@@ -17,8 +17,8 @@ export function trackStops(known: readonly Stop[], added: readonly InstanceStop[
 }
 
 /**
- * Sets `stopReason`. In a maintenance, the server only records that an instance should run again if its stop succeeds
- * in time, and not at all during a restore.
+ * Sets `stopReason`, and sets `lastPowerRunning` for stops during maintenance. The server itself only records that such
+ * an instance should run again if the stop succeeds in time, and never during a restore.
  */
 export const withStops = (facts: FactsView, stops: readonly Stop[]): FactsView =>
   markInstances(facts, stops, (instance, { atMs, reason }) => {

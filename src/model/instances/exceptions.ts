@@ -2,13 +2,16 @@ import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { isRunning } from '../cluster-view.ts';
 import { isInService } from './instances.ts';
 
-/* The keys below `user.rackwatch.` of an instance. Tenants can set them, so only the findings of their own instance depend on them. */
+/*
+ * The `user.rackwatch.*` keys of an instance. Tenants can set these keys, so they only affect the findings about that
+ * instance.
+ */
 
 export const MAY_STOP = 'may_stop';
 
-/** The value of a key, in any case. */
+/** The value of a key. The key is case-insensitive. */
 export const exceptionOf = ({ exceptions }: InstanceFacts, key: string): string | undefined =>
-  exceptions?.findLast(([own]) => own.toLowerCase() === key.toLowerCase())?.[1];
+  exceptions?.findLast(([name]) => name.toLowerCase() === key.toLowerCase())?.[1];
 
 /** Reads the words that LXD accepts for a boolean. Undefined for other values. */
 export function parseSwitch(value = ''): boolean | undefined {
@@ -16,7 +19,7 @@ export function parseSwitch(value = ''): boolean | undefined {
   return /^(false|no|off|0)$/i.test(value) ? false : undefined;
 }
 
-/** `0` could also be meant as a threshold. */
+/** `0` doesn't count as off, because the user could mean it as a threshold. */
 export const meansOff = (value: string | undefined): boolean => value !== '0' && parseSwitch(value) === false;
 
 export const switchesOff = (instance: InstanceFacts, fault: string): boolean => meansOff(exceptionOf(instance, fault));

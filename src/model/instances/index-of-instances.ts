@@ -15,13 +15,19 @@ export const allInstances = oncePerView((facts) =>
 export const hasHiddenProjects = (facts: FactsView): boolean =>
   facts.of(lxdFacts).some((target) => target.facts.isRestricted);
 
-/** False while instances are unlisted, or on a member that has not answered since rackwatch started. */
+/**
+ * False if the instance list is incomplete, or if an instance is on a member that has not answered since rackwatch
+ * started.
+ */
 export const knowsAllDevices = oncePerView((facts): boolean => allInstances(facts)?.some(lacksDevices) === false);
 
 export const lacksDevices = ({ configUnknown, lastKnownState }: InstanceFacts): boolean =>
   configUnknown === true && lastKnownState === undefined;
 
-/** Instances by `volatile.uuid`, which is part of the names of their OVN ports. A stopped backup has that of its original. */
+/**
+ * Instances by `volatile.uuid`, which is part of their OVN port names. A restored backup has the same UUID as its
+ * original, so a stopped instance never replaces another one here.
+ */
 export const instancesByUuid = oncePerView((facts): ReadonlyMap<string, InstanceFacts> => {
   const byUuid = new Map<string, InstanceFacts>();
   for (const instance of knownInstances(facts) ?? [])

@@ -10,7 +10,10 @@ export const machinesWithoutAgent = oncePerView(
   (facts): ReadonlySet<string> => new Set(currentList(facts, lxdFacts, 'withoutAgent')),
 );
 
-/** Whether a virtual machine runs without an answering agent. @param name `PROJECT/NAME` */
+/**
+ * Whether a virtual machine runs without an answering agent.
+ * @param name `PROJECT/NAME`
+ */
 export function lacksAgent(facts: FactsView, name: string): boolean {
   const instance = instancesByName(facts).get(name);
   return machinesWithoutAgent(facts).has(name) && (!instance || isRunning(instance));
@@ -18,7 +21,7 @@ export function lacksAgent(facts: FactsView, name: string): boolean {
 
 const totalMemories = oncePerView(
   (facts) =>
-    new Map(currentList(facts, lxdFacts, 'memoryWithoutCache').map((one) => [instanceName(one), one.totalBytes])),
+    new Map(currentList(facts, lxdFacts, 'memoryWithoutCache').map((usage) => [instanceName(usage), usage.totalBytes])),
 );
 
 /** The memory that an instance can use. The kernel of a virtual machine keeps a part of the limit for itself. */

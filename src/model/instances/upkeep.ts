@@ -14,7 +14,7 @@ export interface InstanceCopies {
   readonly schedule: string | undefined;
   readonly lastSnapshotMs: number | undefined;
   readonly lastBackupMs: number | undefined;
-  /** The condition of `SnapshotOverdue`. Only its finding shows whether the owner has accepted it. */
+  /** Whether the `SnapshotOverdue` condition is met. Only the finding shows whether the user has accepted it. */
   readonly isOverdue: boolean;
 }
 

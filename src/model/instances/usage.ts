@@ -36,14 +36,14 @@ function listReported({ facts, oldLists, target: member, up }: TargetFacts<LxdFa
 const withoutCounters = ({ memoryBytes, name, project }: UsageFacts): UsageFacts => ({ project, name, memoryBytes });
 
 export interface ServerCpuTime {
-  /** Only node_exporter reports the whole host. Without it, the instances stand for their server. */
+  /** Only node_exporter reports the whole host. Without it, the CPU time of the server's instances is used instead. */
   readonly scope: 'host' | 'instances';
   /** Starts at 0, and never jumps. */
   readonly busySeconds: number;
   readonly cpus: number;
 }
 
-/** Undefined unless the last read has reported it. */
+/** Undefined unless the last read reported the CPU time. */
 export function serverCpuTime(facts: FactsView, member: string): ServerCpuTime | undefined {
   if (hasNodeExporter(facts, member)) {
     const { hostCpu } = currentNodeFacts(facts, member);

@@ -23,20 +23,24 @@ const lostAddresses = new WeakMap<readonly KnownThing[], ReadonlyMap<string, Kno
 /** The missing addresses by name. Cached, because each of their findings looks them up. */
 export function indexLostAddresses(missing: readonly KnownThing[]): ReadonlyMap<string, KnownThing> {
   const index =
-    lostAddresses.get(missing) ?? new Map(missing.filter(({ kind }) => kind === ADDRESS).map((one) => [one.name, one]));
+    lostAddresses.get(missing) ??
+    new Map(missing.filter(({ kind }) => kind === ADDRESS).map((lost) => [lost.name, lost]));
   lostAddresses.set(missing, index);
   return index;
 }
 
 const WAIVED_ADDRESS = 'waived_address';
 
-/** Takes the place of an address whose loss is accepted, which would otherwise be missed as one that never came. */
+/**
+ * Replaces a missing address once the user accepts its loss. Otherwise it would be reported again, as an address that
+ * never appeared.
+ */
 export const waiverOf = ({ kind, name, of, sinceMs, source, target }: KnownThing): KnownThing | undefined =>
   kind === ADDRESS ? { kind: WAIVED_ADDRESS, name: `${name} ${of?.name}`, source, target, sinceMs } : undefined;
 
-/** @param name of the address */
+/** @param name the result of `addressName` */
 export function hasHadAddress(facts: FactsView, hasSeen: HasSeen, { uuid = '' }: InstanceFacts, name: string): boolean {
-  const { source = lxdFacts.source, target = '' } = facts.of(lxdFacts).find((one) => one.facts.instances) ?? {};
+  const { source = lxdFacts.source, target = '' } = facts.of(lxdFacts).find((read) => read.facts.instances) ?? {};
   return (
     hasSeen({ source, target, kind: ADDRESS, name }) ||
     hasSeen({ source, target, kind: WAIVED_ADDRESS, name: `${name} ${uuid}` })
@@ -75,8 +79,8 @@ export function listAddresses({ instances, isRestricted }: Partial<LxdFacts>): I
 }
 
 /**
- * Whether a missing address is not expected: its instance or interface was deleted or replaced, its family is switched
- * off, or it is neither fixed nor has lasted.
+ * Whether a missing address is no longer expected: its instance or interface was deleted or replaced, its address
+ * family is disabled, or the address is neither fixed nor established.
  */
 export function isAddressRemoved({ name, of: owner }: KnownThing, facts: FactsView, hasSeen: HasSeen): boolean {
   const instances = completeList(facts, lxdFacts, 'instances');

@@ -28,14 +28,14 @@ export const receiversOf = (
     .filter((peer) => peer.role === 'transit' && peer.vrf === vrf && peer.families[familyOf(prefix)])
     .map((peer) => {
       const list = advertisements.find(
-        (one) => one.vrf === vrf && one.peer === peer.name && one.afi === familyOf(prefix),
+        (sent) => sent.vrf === vrf && sent.peer === peer.name && sent.afi === familyOf(prefix),
       );
       const ifConfigured = vrf === 'default' ? advertisedTo?.get(prefix)?.includes(peer.name) : undefined;
       return { peer, getsIt: list?.prefixes?.has(prefix) ?? ifConfigured };
     });
 
-/** The cluster's own prefixes among the advertised ones, and those of the key `prefixes`. */
-function listOwn(router: Partial<FrrFacts>, view: FactsView): ReadonlyMap<string, PrefixOwner | undefined> {
+/** The advertised prefixes that belong to the cluster, and the prefixes in the `prefixes` setting. */
+function listClusterPrefixes(router: Partial<FrrFacts>, view: FactsView): ReadonlyMap<string, PrefixOwner | undefined> {
   const configured = [...(router.advertisedTo?.keys() ?? [])];
   const advertised = (router.advertisements ?? []).flatMap(({ afi, prefixes = [], vrf }) =>
     [...prefixes].flatMap(([prefix, origin]) => {
@@ -50,9 +50,9 @@ function listOwn(router: Partial<FrrFacts>, view: FactsView): ReadonlyMap<string
   ]);
 }
 
-/** Prefixes are only missing while a provider could get them. */
+/** A prefix only counts as missing while there is a working provider session in which it could be advertised. */
 export function listAdvertised(router: Partial<FrrFacts>, view: FactsView): Inventory {
-  const things = [...listOwn(router, view)].flatMap(([name, owner]): ListedThing[] => {
+  const things = [...listClusterPrefixes(router, view)].flatMap(([name, owner]): ListedThing[] => {
     const { prefix, vrf } = splitPrefixName(name);
     const parts = receiversOf(router, prefix, vrf)
       .filter(({ getsIt }) => getsIt)
@@ -67,5 +67,5 @@ function isWithdrawn(router: Partial<FrrFacts>, name: string): boolean {
   const receivers = receiversOf(router, prefix, vrf);
   const lacking = receivers.filter(({ getsIt }) => getsIt === false);
   if (peer === undefined) return lacking.length > 0 && lacking.length === receivers.length;
-  return lacking.length < receivers.length && lacking.some((one) => one.peer.name === peer);
+  return lacking.length < receivers.length && lacking.some((receiver) => receiver.peer.name === peer);
 }

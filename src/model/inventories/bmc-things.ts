@@ -70,7 +70,9 @@ function listComponents(
   };
 }
 
-/** The fan of a supply loses its reading, or leaves the list, when the supply is unplugged or pulled. */
+/**
+ * The fan of a power supply loses its reading, or disappears from the list, when the supply is unplugged or removed.
+ */
 function isFanUnread({ powerSupplies = [], unpoweredSensors = [], unreadSensors = [] }: Partial<BmcFacts>) {
   const isUnread = isAmong(unreadSensors);
   const unpowered = unpoweredSensors.map(({ name, number }) => componentName({ id: number, name }));
@@ -79,7 +81,7 @@ function isFanUnread({ powerSupplies = [], unpoweredSensors = [], unreadSensors 
     isUnread(name) || unpowered.includes(name) || down.some((supply) => namesSupply(name, supply));
 }
 
-/** A test for the things of unread sensors, and for the aliases and former names of these parts. */
+/** Returns a test that matches the names of unread sensors, and the aliases and former names of `parts`. */
 function isAmong(sensors: readonly string[] = [], parts: readonly Part[] = []) {
   const aliases = new Set(parts.flatMap((part) => [part.formerly ?? part, ...(part.aliases ?? [])].map(componentName)));
   return (name: string): boolean =>

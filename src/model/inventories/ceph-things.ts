@@ -35,7 +35,10 @@ const toThing = ({ member, name }: { readonly member: string; readonly name: str
   member,
 });
 
-/** A manager or an MDS also leaves its list when it dies, so only a later one on the same host replaces it. */
+/**
+ * Ceph also stops listing a manager or an MDS when it dies, so only a new daemon on the same host counts as its
+ * replacement.
+ */
 const toDaemon = (daemon: Parameters<typeof toThing>[0]): ListedThing => ({
   ...toThing(daemon),
   replaces: ({ member }) => member !== '' && member === daemon.member,

@@ -47,7 +47,7 @@ export function listRoutes(router: Partial<FrrFacts>, view: FactsView): readonly
   ];
 }
 
-/** Marks the sessions that carry prefixes of LXD. They become empty when a user deletes the last one. */
+/** Marks the sessions that carry LXD's prefixes. Such a session becomes empty when a user deletes the last prefix. */
 function withOwner(sessions: Inventory, { things: prefixes }: Inventory): Inventory {
   const ofLxd = new Set(prefixes.flatMap(({ name, of }) => (of?.name === 'lxd' ? name : [])));
   const carrying = new Set(

@@ -18,7 +18,7 @@ import type { KnownThing } from './things.ts';
 /** Whether a missing thing is gone because a user has replaced it, or has deleted or stopped it or its owner. */
 export function isDeleted(thing: KnownThing, facts: FactsView, hasSeen: HasSeen): boolean {
   const { kind, name, of: owner } = thing;
-  // The server lists pools from its database, also those that do not work.
+  // The server lists pools from its database, including broken ones, so an unlisted pool was deleted.
   if (kind === 'storage_pool') return true;
   if (isMemberRemoved(thing, facts)) return true;
   if (kind === ANSWERED_PORT) return true;
@@ -36,12 +36,14 @@ export function isDeleted(thing: KnownThing, facts: FactsView, hasSeen: HasSeen)
   return listed ? isStoppedOnPurpose(listed) : completeList(facts, lxdFacts, 'instances') !== undefined;
 }
 
-/** A cluster lists its members from its database, also dead ones. Only `cluster remove` and `rename` change that. */
+/**
+ * A cluster lists its members from its database, including dead ones. Only `cluster remove` and `rename` remove a name.
+ */
 function isMemberRemoved({ kind, name, source }: KnownThing, facts: FactsView): boolean {
   if (kind !== 'member' && kind !== 'target') return false;
   const isOfCluster = facts
     .of(lxdFacts)
-    .some((one) => (one.source ?? lxdFacts.source) === source && one.facts.clustered);
+    .some((target) => (target.source ?? lxdFacts.source) === source && target.facts.clustered);
   return isOfCluster && isUnlistedMember(name, facts);
 }
 
@@ -58,7 +60,7 @@ const isUnlistedMember = (name: string, facts: FactsView): boolean =>
   completeList(facts, lxdFacts, 'members')?.every((member) => member.name !== name) === true;
 
 function isGatewayDeleted({ name, of: owner }: KnownThing, facts: FactsView): boolean {
-  // The state file of an earlier release can have it.
+  // The state file of an earlier release can contain such a redirect port as a gateway.
   if (isRedirectOfSwitch(name)) return true;
   return networkOfExternalPort(name) !== undefined && isNetworkDeleted(owner?.name, facts);
 }

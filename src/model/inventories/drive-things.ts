@@ -9,8 +9,8 @@ import { missingThing } from '../things-of-facts.ts';
 import type { KnownThing, ListedThing, Lister } from './things.ts';
 
 /**
- * What nobody reports after a drive is gone. It is stored as the name of a parent, because earlier releases reject a state
- * file with other fields.
+ * Stores the details that no source reports once a drive is gone. They are encoded as the name of a parent, because
+ * earlier releases reject a state file with unknown fields.
  */
 export function rememberDrive(drive: Drive | undefined, path?: string): Pick<ListedThing, 'of'> {
   const { bay, component, daemons, serial } = drive ?? {};
@@ -22,7 +22,7 @@ export function rememberDrive(drive: Drive | undefined, path?: string): Pick<Lis
 const recall = (thing: KnownThing, field: 'serial' | 'bay' | 'path' | 'part' | 'daemons'): string | undefined =>
   new URLSearchParams(thing.of?.name).get(field) ?? undefined;
 
-/** The drives of a host, except for removable ones and those that have only the name of a device. */
+/** The drives of each host, except for removable drives and drives that are only known by their device name. */
 export const hostDriveThings: Lister = (facts) =>
   facts.of(lxdFacts).flatMap((read) => {
     const { source = lxdFacts.source, target: member } = read;
@@ -57,13 +57,13 @@ export function isDriveReplaced(thing: KnownThing, facts: FactsView): boolean {
 }
 
 export interface MissingDrive extends DriveLabel {
-  /** One for each source that misses it. */
+  /** One entry for each source in which the drive is missing. */
   readonly known: readonly KnownThing[];
-  /** The first of them, which explains the other faults of the drive. */
+  /** Derived from the first entry of `known`. Its fault explains the drive's other faults. */
   readonly thing: Thing;
-  /** Its id in the BMC. */
+  /** The drive's id in the BMC. */
   readonly partId: string | undefined;
-  /** Set while another source still lists it. */
+  /** Set while another source still lists the drive. */
   readonly listed: Drive | undefined;
 }
 
@@ -82,7 +82,7 @@ export function listMissingDrives(missing: readonly KnownThing[], facts?: FactsV
     );
     const member = first.member || first.target;
     const listed = facts && findListed(facts, member, serial);
-    // The name in a BMC shows the place if there is no bay.
+    // If the bay is unknown, the BMC's name for the drive shows its location.
     const name = serial && !bay && first.source === 'bmc' ? `${serial}, ${first.name}` : (serial ?? first.name);
     return {
       known,

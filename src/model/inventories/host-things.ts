@@ -2,7 +2,9 @@ import { type NodeFacts, nodeFacts, WRITABLE_DISK } from '../../sources/node/fac
 import { isSystemDisk } from '../members/hosts.ts';
 import { createLister, type Inventory } from './things.ts';
 
-/** Some operating systems always have a read-only root, so only a disk that was writable can have that fault. */
+/**
+ * Some operating systems always have a read-only root, so a read-only disk is only a fault if it was writable before.
+ */
 export function listWritableDisks({ hostFilesystems }: Partial<NodeFacts>): readonly Inventory[] {
   if (!hostFilesystems) return [];
   const writable = hostFilesystems.filter((disk) => isSystemDisk(disk) && !disk.isReadOnly);

@@ -36,7 +36,7 @@ const toLinkThing = ({ device: name, member }: LinkFacts, view: FactsView): List
 export const ovnThings = createLister(ovnFacts, ({ chassis, gateways }, view) => [
   chassis && {
     kind: 'chassis',
-    things: chassis.filter(({ stale }) => !stale).map((one) => toChassisThing(one, view)),
+    things: chassis.filter(({ stale }) => !stale).map((row) => toChassisThing(row, view)),
   },
   gateways && { kind: 'gateway', things: gateways.map((gateway) => toGatewayThing(gateway, view)) },
 ]);

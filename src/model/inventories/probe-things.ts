@@ -13,7 +13,10 @@ import { createLister } from './things.ts';
 
 const PROBED_INSTANCE = 'probed_instance';
 
-/** Remembers which published ports have answered, for as long as their objects exist, and who had a probed address. */
+/**
+ * Remembers which published ports have answered, for as long as they are published, and which instance had each probed
+ * address.
+ */
 export const probeThings = createLister(probesFacts, ({ results }, facts) => {
   const isComplete = knowsPublications(facts);
   return [
@@ -43,13 +46,16 @@ export const hasEverAnswered = (result: ProbeResult, hasSeen: HasSeen): boolean 
   result.hasAnswered ||
   hasSeen({ source: probesFacts.source, target: 'derived', kind: ANSWERED_PORT, name: answeredPortName(result) });
 
-/** Whether the probe is configured, or its port has lasted. */
+/** Whether the probe is configured, or its port has answered for long enough to be established. */
 export const mustAnswer = (result: ProbeResult, hasSeen: HasSeen): boolean =>
   !result.owner || (hasEverAnswered(result, hasSeen) && !isUnproven(hasSeen, portKey(answeredPortName(result))));
 
-/** The only instance that has an address, or the one that had it before it stopped or lost it. Networks can have the same subnet. */
+/**
+ * The instance that has an address, or that had it before stopping or losing it. Empty if several instances match,
+ * because networks can have the same subnet.
+ */
 export function holdersOf(facts: FactsView, address: string, hasSeen?: HasSeen): readonly InstanceFacts[] {
-  const hadIt = (instance: InstanceFacts) =>
+  const hadAddress = (instance: InstanceFacts) =>
     (!isRunning(instance) || instance.nics.some((nic) => !hasFamily(nic, familyOf(address)))) &&
     hasSeen?.({
       source: probesFacts.source,
@@ -57,6 +63,6 @@ export function holdersOf(facts: FactsView, address: string, hasSeen?: HasSeen):
       kind: PROBED_INSTANCE,
       name: holderName(instance, address),
     });
-  const holders = instancesByAddress(facts).get(address) ?? (hasSeen && knownInstances(facts)?.filter(hadIt));
+  const holders = instancesByAddress(facts).get(address) ?? (hasSeen && knownInstances(facts)?.filter(hadAddress));
   return holders?.length === 1 ? holders : [];
 }

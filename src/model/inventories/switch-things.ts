@@ -28,7 +28,9 @@ export const switchThings = createLister(switchFacts, ({ components, stackMember
   ];
 });
 
-/** The switches that take part in a stack. Without Cisco's table, those that have a supply or a fan. */
+/**
+ * The switches that take part in a stack. Without Cisco's stack table, any switch with a power supply or a fan counts.
+ */
 export const listWorkingUnits = ({ components = [], stackMembers = [] }: Partial<SwitchFacts>): readonly string[] =>
   stackMembers.length > 0
     ? stackMembers.flatMap(({ state, unit }) => (state === 'ready' ? unit : []))
@@ -41,11 +43,11 @@ export const listWorkingUnits = ({ components = [], stackMembers = [] }: Partial
       ];
 
 function listStack(members: SwitchFacts['stackMembers'], working: readonly string[]): Inventory | undefined {
-  // Some switch has answered, so an empty list is wrong.
+  // At least one switch has answered, so an empty list must be wrong.
   if (working.length === 0) return undefined;
   return {
     kind: STACK_MEMBER,
-    // A single switch is no stack, and may get another number.
+    // A single switch is not a stack, and its unit number may change.
     things: working.length > 1 ? working.map((name) => ({ name })) : [],
     unread: working,
     configured: members.flatMap(({ state, unit }) => (['ready', 'provisioned'].includes(state) ? [] : { name: unit })),

@@ -72,7 +72,7 @@ export function createLister<F extends object>(
       });
 }
 
-/** The names of the things of a kind that existed at their last read, also before a restart. */
+/** Returns the names of the things of a kind that existed at their last read, even if that was before a restart. */
 export type Remembered = (kind: string) => readonly string[];
 
 /** A thing that was seen or is listed in the configuration. */

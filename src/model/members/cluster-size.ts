@@ -5,14 +5,17 @@ import type { Remembered } from '../inventories/things.ts';
 import { knownList } from '../known-list.ts';
 import { oncePerView } from '../once-per-view.ts';
 
-/* These choose words and layouts, so they do not change while the server is silent. No state may depend on them. */
+/*
+ * Only for wording and layout, never for deciding a state. Uses the last known members, so texts stay the same during
+ * an outage.
+ */
 
 /** A standalone server, or a cluster of one. */
 export function isSingleServer({ facts, remembered }: { facts: FactsView; remembered?: Remembered }): boolean {
   return (knownList(facts, lxdFacts, 'members')?.length ?? new Set(remembered?.('member')).size) === 1;
 }
 
-/** Whether the name of the project `default` distinguishes no instances and no networks. */
+/** Whether all instances and networks are in the `default` project, so that texts can omit the project. */
 export const hasOnlyDefaultProject = oncePerView((facts): boolean =>
   [...(knownInstances(facts) ?? []), ...(knownList(facts, lxdFacts, 'networks') ?? [])].every(
     ({ project }) => project === 'default',

@@ -11,9 +11,12 @@ export interface HostMemory {
   readonly totalBytes: number;
   /** Without the caches that the kernel releases on demand. Undefined if nothing reports it. */
   readonly usedBytes: number | undefined;
-  /** `usedBytes` includes the cache of ZFS, which may take nearly all memory. It then proves no shortage. */
+  /**
+   * True if `usedBytes` includes the ZFS cache, which may take nearly all memory. High usage then doesn't prove a
+   * shortage.
+   */
   readonly isUpperBound: boolean;
-  /** The cache of ZFS above its minimum, which `usedBytes` omits. */
+  /** The part of the ZFS cache above its minimum size. `usedBytes` omits this part. */
   readonly zfsCacheBytes?: number;
 }
 
@@ -33,7 +36,7 @@ export const hostMemories = oncePerView((facts): ReadonlyMap<string, HostMemory>
   return memories;
 });
 
-/** A storage pool exists on every member. */
+/** Any ZFS storage pool counts, because a storage pool exists on every member. */
 function usesZfs(facts: FactsView, member: string): boolean {
   const { hostFilesystems = [], hostMemory, zpools = [] } = nodesByMember(facts).get(member)?.facts ?? {};
   return (
@@ -47,7 +50,7 @@ function usesZfs(facts: FactsView, member: string): boolean {
 /** The default of `zfs_arc_min` (zfs(4)). */
 const DEFAULT_MIN_CACHE_RATIO = 1 / 32;
 
-/** The kernel does not count the cache of ZFS as available, although ZFS shrinks it to its minimum on demand. */
+/** The kernel does not count the ZFS cache as available, although ZFS shrinks it to its minimum on demand. */
 function withoutZfsCache(facts: FactsView, member: string, memory: NodeFacts['hostMemory']): HostMemory {
   const {
     totalBytes,

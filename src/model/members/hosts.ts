@@ -14,17 +14,17 @@ export const nodesByMember = oncePerView((facts): ReadonlyMap<string, TargetFact
 export const answeringNodes = (facts: FactsView): readonly TargetFacts<NodeFacts>[] =>
   [...nodesByMember(facts).values()].filter(({ up }) => up);
 
-/** Also while it does not answer. */
+/** Stays true while node_exporter doesn't answer. */
 export const hasNodeExporter = (facts: FactsView, member: string): boolean =>
   nodesByMember(facts).has(member) || facts.reachability(nodeFacts).some(({ target }) => target === member);
 
-/** Without the values of earlier reads. */
+/** The values from node_exporter's last read, without any that were kept from earlier reads. */
 export function currentNodeFacts(facts: FactsView, member: string): Partial<NodeFacts> {
   const node = nodesByMember(facts).get(member);
   return node ? completeFacts(node) : {};
 }
 
-/** A target whose `member` is misspelled must not count as another server. */
+/** Whether a name matches no member. A target whose `member` is misspelled must not count as another server. */
 export const isStranger = (facts: FactsView, name: string): boolean =>
   membersByName(facts).size > 0 && !membersByName(facts).has(name);
 
@@ -70,11 +70,14 @@ export function distinctFilesystems(all: readonly FilesystemFacts[] = []): reado
   return [...byDevice.values()];
 }
 
-/** The pool of a dataset of ZFS. The size of a dataset is only its own data plus the free space of that pool. */
+/** The pool of a ZFS dataset. The size of a dataset is only its own data plus the free space of that pool. */
 export const zpoolOf = ({ device, fstype }: FilesystemFacts): string | undefined =>
   fstype === 'zfs' ? device.split('/')[0] : undefined;
 
-/** Mounts of one device, or datasets that only their pool limits. node_exporter reads them at slightly different times. */
+/**
+ * Whether two file systems are mounts of one device, or ZFS datasets that only their common pool limits. The comparison
+ * has a tolerance, because node_exporter reads datasets at slightly different times.
+ */
 export const sharesSpace = (a: FilesystemFacts, b: FilesystemFacts): boolean =>
   (a.device === b.device && a.sizeBytes === b.sizeBytes) ||
   (zpoolOf(a) !== undefined && zpoolOf(a) === zpoolOf(b) && Math.abs(a.availableBytes - b.availableBytes) < MIN_BYTES);
@@ -94,7 +97,10 @@ const MIN_INODES = 16;
 export const hasSpace = ({ availableBytes, freeInodes, inodes }: FilesystemFacts): boolean =>
   availableBytes >= MIN_BYTES && (inodes === 0 || freeInodes >= MIN_INODES);
 
-/** The ids of the mounts of the file system with the database of a member, if the host answers and that disk takes no more data. */
+/**
+ * The mount ids of the file system that holds a member's database, if it is full or read-only. Empty while the host
+ * doesn't answer.
+ */
 export function blockedDatabaseDisks(facts: FactsView, member: string): readonly string[] {
   const node = nodesByMember(facts).get(member);
   const folders = databaseFolders[facts.reachability({ source: 'incus' }).length > 0 ? 'incus' : 'lxd'];
@@ -107,7 +113,10 @@ export function blockedDatabaseDisks(facts: FactsView, member: string): readonly
   return mounts.map(({ mountpoint }) => filesystemThing(member, mountpoint).id);
 }
 
-/** The system disk on which a local pool is a folder. The server reports the size of that disk for the pool. */
+/**
+ * The system disk that contains a local pool as a folder. Matched by size, because the server reports the disk's size
+ * for such a pool.
+ */
 export function diskOfPool(facts: FactsView, member: string, poolBytes: number | undefined): Thing | undefined {
   const disks = distinctFilesystems(nodesByMember(facts).get(member)?.facts.hostFilesystems);
   const [disk, ...others] = disks.filter(({ sizeBytes }) => sizeBytes === poolBytes);

@@ -12,8 +12,8 @@ import { oncePerView } from '../once-per-view.ts';
 /** A member in LXD's list, and whether it answers. */
 export interface KnownMember extends MemberFacts {
   /**
-   * Whether rackwatch reaches the member. LXD's status only stands in before the first attempt: LXD needs 20 s to detect
-   * a failed member, never reports evacuated members as offline, and does report busy ones.
+   * Whether rackwatch reaches the member. LXD's status is only used before the first attempt, because LXD needs 20 s to
+   * detect a failed member, never reports evacuated members as offline, and can report busy members as offline.
    */
   readonly answers: boolean;
 }
@@ -53,8 +53,8 @@ export const powerByMember = oncePerView(
     ),
 );
 
-/** Members on which a daemon other than LXD answers rackwatch, or the other members. */
-const membersWithLife = oncePerView(
+/** Members that show signs of life apart from LXD: a Ceph monitor that answers, or a working OVN tunnel to them. */
+const membersWithRunningDaemons = oncePerView(
   (facts): ReadonlySet<string> =>
     new Set([
       ...currentList(facts, ovnFacts, 'tunnels').flatMap(({ peer, up }) => (up ? peer : [])),
@@ -71,7 +71,7 @@ const membersWithLife = oncePerView(
 export const isMemberDown = (facts: FactsView, member: string): boolean =>
   membersByName(facts).get(member)?.answers === false &&
   facts.of(lxdFacts).some(({ up }) => up) &&
-  (powerByMember(facts).get(member) === false || !membersWithLife(facts).has(member));
+  (powerByMember(facts).get(member) === false || !membersWithRunningDaemons(facts).has(member));
 
 /** LXD reports no state for the instances of an offline member. They keep running as long as their server does. */
 export function seemsToRun(facts: FactsView, { configUnknown, lastKnownState, member, state }: InstanceFacts): boolean {

@@ -51,6 +51,6 @@ const changingMembers = oncePerView((facts): readonly string[] => {
   );
 });
 
-/** The member whose evacuation or restore may be stopping, moving or starting the instance at present. */
+/** The member whose evacuation or restore may currently be stopping, moving or starting the instance. */
 export const memberThatMoves = (facts: FactsView, { evacuateOrigin, member }: InstanceFacts): string | undefined =>
   changingMembers(facts).find((name) => name === member || name === evacuateOrigin);

@@ -22,7 +22,7 @@ export type BridgeDnsCondition = 'expected' | 'unread' | 'stopped' | 'outdated';
 export interface BridgeDns {
   readonly server: ServerFacts;
   readonly condition: BridgeDnsCondition;
-  /** Undefined if no bridge has its address or its name. */
+  /** Undefined if no bridge matches the resolver's address or name. */
   readonly network: NetworkFacts | undefined;
   /** Undefined in a cluster if the configuration doesn't name the member. Each member has a dnsmasq at this address. */
   readonly member: string | undefined;
@@ -61,7 +61,10 @@ function locate(facts: FactsView, server: ServerFacts, gateway: Gateway) {
   return { network, member: member?.name, condition: conditionOf(facts, gateway, network, member) };
 }
 
-/** From its settings, or else from its state, because the settings can be hidden, and a fan bridge has no address there. */
+/**
+ * The addresses of a bridge from its settings, or else from its state. The settings can be hidden, and a fan bridge has
+ * no address in them.
+ */
 function addressesOf(facts: FactsView, { ipv4, ipv6, name }: NetworkFacts): readonly string[] {
   const configured = [ipv4.address, ipv6.address].filter((address) => address !== undefined);
   const states = (knownList(facts, lxdFacts, 'bridges') ?? []).filter((bridge) => bridge.name === name);
@@ -89,7 +92,8 @@ function isStopped(facts: FactsView, network: NetworkFacts, member: KnownMember 
     .filter(({ name, project }) => name === network.name && project === network.project)
     .map((failed) => failed.member);
   return (
-    network.up === false || members.some((one) => failedOn.includes(one.name) || reportedPhase(one, viewCluster(facts)))
+    network.up === false ||
+    members.some((candidate) => failedOn.includes(candidate.name) || reportedPhase(candidate, viewCluster(facts)))
   );
 }
 
@@ -102,7 +106,10 @@ function hasChanged(facts: FactsView, network: NetworkFacts, { address, name }: 
   return !network.isConfigHidden && server !== undefined && gatewayNameOf(network.dns ?? {}, server) !== name;
 }
 
-/** A bridge's DNS that fails, but need not work. It has no finding, and doesn't count as downtime. */
+/**
+ * Whether the server is a bridge's dnsmasq that fails but need not work. It gets no finding, and doesn't count as
+ * downtime.
+ */
 export function isExcused(facts: FactsView, server: ServerFacts): boolean {
   const bridge = bridgeDnsByServer(facts).get(server);
   return bridge !== undefined && !bridge.isCorrect && bridge.condition !== 'expected';

@@ -31,10 +31,10 @@ export const currentUplinks = oncePerView((facts): readonly UplinkLinkFacts[] =>
   currentList(facts, lxdFacts, 'uplinks').map((link) => withWitnesses(facts, link)),
 );
 
-/** Fills in the carriers that the server does not report. */
+/** Fills in the carrier states that the server does not report, using node_exporter and the switches. */
 export function withWitnesses<L extends LinkFacts>(facts: FactsView, link: L): L {
   if (link.ports.every((port) => port.up !== undefined)) return link;
-  const carriers = witnessedCarriers(facts);
+  const carriers = carriersFromOtherSources(facts);
   const ports = link.ports.map((port) => ({ ...port, up: port.up ?? carriers.get(keyOf(link.member, port.device)) }));
   const legsUp = link.bondLegs === undefined ? undefined : countUp(ports);
   const isUp = link.up ?? anyUp(ports.map((port) => port.up));
@@ -44,7 +44,7 @@ export function withWitnesses<L extends LinkFacts>(facts: FactsView, link: L): L
 const keyOf = (member: string, device: string): string => JSON.stringify([member, device]);
 
 /** node_exporter takes precedence, because a switch is read less often and can have wrong descriptions. */
-const witnessedCarriers = oncePerView((facts): ReadonlyMap<string, boolean> => {
+const carriersFromOtherSources = oncePerView((facts): ReadonlyMap<string, boolean> => {
   const switches = new Set(facts.of(switchFacts).flatMap(({ target, up: answers }) => (answers ? [target] : [])));
   const atSwitches = findCables(facts)
     .filter((cable) => switches.has(cable.switch))

@@ -30,7 +30,7 @@ export interface Listener extends ListenerFacts {
 interface ListenerTarget extends ListenerTargetFacts {
   /** The instances that have the address, or get it when they start. */
   readonly instances: readonly InstanceFacts[];
-  /** Those that have it on the bridge of another member. */
+  /** The instances that have the address on another member's bridge, where the listener doesn't reach them. */
   readonly elsewhere: readonly InstanceFacts[];
 }
 
@@ -54,7 +54,7 @@ const attachmentsByNetwork = oncePerView((facts): ReadonlyMap<string, readonly A
 
 /** The current addresses of the family, or else the assigned ones. */
 function addressesOf({ instance, nic }: Attachment, family: string): readonly string[] {
-  const ofFamily = (addresses: readonly string[] = []) => addresses.filter((one) => familyOf(one) === family);
+  const ofFamily = (addresses: readonly string[] = []) => addresses.filter((address) => familyOf(address) === family);
   const current = ofFamily(nic.addresses);
   return instance.reportsAddresses && current.length > 0 ? current : [...current, ...ofFamily(nic.assignedAddresses)];
 }
@@ -62,12 +62,12 @@ function addressesOf({ instance, nic }: Attachment, family: string): readonly st
 /** Returns a function that finds the instances with an address, or with a route to it. */
 function createInstanceLookup(attachments: readonly Attachment[] = []) {
   const byAddress = new Map<string | undefined, InstanceFacts[]>();
-  for (const one of attachments)
+  for (const attachment of attachments)
     for (const address of [
-      ...families.flatMap((family) => addressesOf(one, family)),
-      ...(one.instance.innerAddresses ?? []),
+      ...families.flatMap((family) => addressesOf(attachment, family)),
+      ...(attachment.instance.innerAddresses ?? []),
     ])
-      listAt(byAddress, canonicalAddress(address)).push(one.instance);
+      listAt(byAddress, canonicalAddress(address)).push(attachment.instance);
   return (address: string): readonly InstanceFacts[] => [
     ...new Set(
       byAddress.get(address) ?? attachments.flatMap(({ instance, nic }) => (isRouted(nic, address) ? instance : [])),
@@ -95,8 +95,9 @@ export const knownListeners = oncePerView((facts): readonly Listener[] =>
           const address = canonicalAddress(target.address) ?? target.address;
           const holders = instancesWith(address);
           const local = holders.filter(({ member }) => member === listener.member);
-          const instances = local.length > 0 ? local : holders.filter((one) => serves(facts, network, listener, one));
-          return { ...target, address, instances, elsewhere: holders.filter((one) => !instances.includes(one)) };
+          const instances =
+            local.length > 0 ? local : holders.filter((holder) => serves(facts, network, listener, holder));
+          return { ...target, address, instances, elsewhere: holders.filter((holder) => !instances.includes(holder)) };
         }),
       });
     return [...forwards.map(describe('forward')), ...loadBalancers.map(describe('load balancer'))];
@@ -104,13 +105,13 @@ export const knownListeners = oncePerView((facts): readonly Listener[] =>
 );
 
 /**
- * The forward of a bridge only reaches the instances of its member, unless a tunnel or an interface joins the bridges.
- * An owner can also create it on each member, so that its address can follow the instance.
+ * A bridge's forward only reaches the instances on its member, unless a tunnel or an interface joins the bridges. A
+ * user can also create the forward on each member, so that its address can follow the instance.
  */
 const serves = (facts: FactsView, network: NetworkFacts, listener: ListenerFacts, { member }: InstanceFacts): boolean =>
   listener.member === undefined ||
   network.kind !== 'bridge' ||
-  network.forwards?.some((one) => one.address === listener.address && one.member === member) ||
+  network.forwards?.some((forward) => forward.address === listener.address && forward.member === member) ||
   isExtended(facts, network);
 
 const isExtended = (facts: FactsView, network: NetworkFacts): boolean =>
@@ -121,7 +122,10 @@ const targetName = (network: NetworkFacts, address: string): string => `${keyOf(
 export const holderName = (instance: InstanceFacts, target: string): string =>
   `${instance.uuid ?? instanceName(instance)} (${target})`;
 
-/** Remembers which instance had each target last, because a stopped one reports no address. Nothing is ever missing. */
+/**
+ * Remembers which instance last had each target address, because a stopped instance reports no address. These entries
+ * never count as missing.
+ */
 export const listHeldTargets = (facts: FactsView): Inventory => ({
   kind: TARGET,
   things: listListeners(facts).flatMap(({ network, targets }) =>
@@ -141,37 +145,42 @@ export function formerHolders(facts: FactsView, { network }: Listener, address: 
   return isKnown(slot) ? attachments.filter(({ instance }) => isKnown(holderName(instance, slot))) : undefined;
 }
 
-/** The same for the instances whose interfaces are unknown, because rackwatch has started while their server was down. */
+/**
+ * Like `formerHolders`, for instances whose interfaces are unknown because their server has been down since rackwatch
+ * started.
+ */
 export function unreadHolders(facts: FactsView, { network }: Listener, address: string, hasSeen: HasSeen) {
   const isKnown = knownTargets(facts, hasSeen);
   const slot = targetName(network, address);
-  return (knownInstances(facts) ?? []).filter((one) => lacksDevices(one) && isKnown(holderName(one, slot)));
+  return (knownInstances(facts) ?? []).filter(
+    (instance) => lacksDevices(instance) && isKnown(holderName(instance, slot)),
+  );
 }
 
 function knownTargets(facts: FactsView, hasSeen: HasSeen): (name: string) => boolean {
-  const { source = lxdFacts.source, target = '' } = facts.of(lxdFacts).find((one) => one.facts.networks) ?? {};
+  const { source = lxdFacts.source, target = '' } = facts.of(lxdFacts).find((read) => read.facts.networks) ?? {};
   return (name) => hasSeen({ source, target, kind: TARGET, name });
 }
 
 /** Who may have an address: an unlisted instance, another device, an instance that reports none, or a stopped one. */
 export type Doubt = 'hidden' | 'outside' | 'silent' | 'stopped';
 
-/** For a target without instances: why it may be right all the same. Undefined if it is certainly wrong. */
+/** Explains why a target address that no instance has may still be correct. Undefined if it is certainly wrong. */
 export function doubtAbout(facts: FactsView, listener: Listener, address: string, hasSeen: HasSeen): Doubt | undefined {
   const { network } = listener;
   const family = familyOf(address);
   if (!knowsAllDevices(facts)) return 'hidden';
   const former = formerHolders(facts, listener, address, hasSeen);
   if (!former && mayBeOutside(facts, network, address)) return 'outside';
-  const candidates = (attachmentsByNetwork(facts).get(keyOf(network)) ?? []).filter((one) => {
-    const { instance } = one;
+  const candidates = (attachmentsByNetwork(facts).get(keyOf(network)) ?? []).filter((attachment) => {
+    const { instance } = attachment;
     if (!serves(facts, network, listener, instance)) return false;
-    const hasNone = addressesOf(one, family).length === 0;
+    const lacksAddress = addressesOf(attachment, family).length === 0;
     // `InstanceAddressLost` reports an instance that runs without its address.
-    if (former?.includes(one)) return hasNone || !instance.reportsAddresses;
+    if (former?.includes(attachment)) return lacksAddress || !instance.reportsAddresses;
     if (instance.reportsAddresses) return false;
     // Without an agent, the server only knows the addresses that it has assigned.
-    return isRunning(instance) ? hasNone || !former : hasNone && !former && !instance.neverStarted;
+    return isRunning(instance) ? lacksAddress || !former : lacksAddress && !former && !instance.neverStarted;
   });
   if (candidates.length === 0) return undefined;
   return candidates.some(({ instance }) => isRunning(instance)) ? 'silent' : 'stopped';

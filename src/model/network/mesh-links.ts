@@ -31,18 +31,21 @@ const subnetsOf = ({ addresses = [] }: LinkFacts): readonly string[] => [
   ...new Set(addresses.flatMap((address) => parsePrefix(address)?.text ?? [])),
 ];
 
-/** In a subnet for one cable, the peer is the only other member. */
+/** If a subnet only covers one cable, the peer is the only other member in that subnet. */
 function findPeer(facts: FactsView, link: LinkFacts, inSubnet: readonly LinkFacts[]): string | undefined {
-  const own = inSubnet.filter(({ member }) => member === link.member);
+  const memberLinks = inSubnet.filter(({ member }) => member === link.member);
   const others = inSubnet.filter(({ member }) => member !== link.member);
-  if (own.length === 1) return onlyOne(others.map(({ member }) => member));
+  if (memberLinks.length === 1) return onlyOne(others.map(({ member }) => member));
   // The whole mesh has one subnet, and the API has no routes. Only a fault at both ends then identifies the peer.
-  if (!hasFault(link) || own.filter(hasFault).length > 1) return undefined;
+  if (!hasFault(link) || memberLinks.filter(hasFault).length > 1) return undefined;
   const lost = link.up === false ? listLostMembers(facts, link.member) : [];
   return onlyOne(lost.length > 0 ? lost : others.filter(hasFault).map(({ member }) => member));
 }
 
-/** A member that has only lost the mesh does not answer either, while its daemons on other networks do. */
+/**
+ * The members that `from` has lost. This includes a member that has only lost the mesh: its API doesn't answer either,
+ * although its daemons on other networks do.
+ */
 function listLostMembers(facts: FactsView, from: string): readonly string[] {
   const hasTunnel = (to: string) =>
     currentList(facts, ovnFacts, 'tunnels').some(({ member, peer, up }) => up && member === from && peer === to);

@@ -15,7 +15,7 @@ export const listDatabases = ({ databases = [], raftServers = [] }: Partial<OvnF
 export const knownDatabases = (facts: FactsView): readonly ListedDatabase[] =>
   facts.of(ovnFacts).flatMap((target) => listDatabases(target.facts));
 
-/** Members of the cluster that are none of the configured servers: dead ones, and those that rackwatch does not read. */
+/** RAFT members that match no configured server. They are either dead, or rackwatch does not read them. */
 export function unconfiguredMembers({ members = [], servers }: ListedDatabase): readonly RaftMemberFacts[] {
   const silentHosts = servers.filter(({ model, up }) => !up && model !== 'relay').map(({ server }) => hostOf(server));
   const unmatched = members.filter(({ id }) => !servers.some((server) => server.id === id));

@@ -12,7 +12,7 @@ import { networkOfNic, networksByName } from './index-of-networks.ts';
 export interface Port {
   readonly instance: InstanceFacts;
   readonly nic: NicFacts;
-  /** Undefined unless it is a managed one. */
+  /** Undefined unless the network is managed by LXD or Incus. */
   readonly network: NetworkFacts | undefined;
   /** The project and the name of an OVN network, or of a bridge with its member. Undefined for other kinds. */
   readonly segment: readonly string[] | undefined;
@@ -38,8 +38,9 @@ function segmentOf({ member }: InstanceFacts, nic: NicFacts, network: NetworkFac
 
 /** Whether a bridge or a bond inside the instance has the address of the interface. The subnets of Docker do not count. */
 export const hasInnerAddress = ({ instance, network }: Port, family: Prefix['family']): boolean =>
-  instance.innerAddresses?.some((one) => contains(parsePrefix(network?.[family].address ?? ''), parsePrefix(one))) ??
-  false;
+  instance.innerAddresses?.some((address) =>
+    contains(parsePrefix(network?.[family].address ?? ''), parsePrefix(address)),
+  ) ?? false;
 
 /**
  * Only a managed bridge or an OVN network can show that the owner has switched an address family off. If its settings
@@ -49,7 +50,9 @@ export function isFamilyOff(facts: FactsView, network: NetworkFacts | undefined,
   if (!network || !['bridge', 'ovn'].includes(network.kind)) return false;
   if (!network.isConfigHidden) return network[family].address === undefined;
   const bridges = knownList(facts, lxdFacts, 'bridges')?.filter(({ name }) => name === network.name) ?? [];
-  return bridges.length > 0 && !bridges.some(({ addresses }) => addresses?.some((one) => familyOf(one) === family));
+  return (
+    bridges.length > 0 && !bridges.some(({ addresses }) => addresses?.some((address) => familyOf(address) === family))
+  );
 }
 
 const nameInside = ({ device, interfaceName = device }: NicFacts): string => interfaceName;
@@ -63,13 +66,13 @@ export function lacksLease({ instance, network, nic, segment }: Port): boolean {
 
 export interface Conflict {
   readonly address: string;
-  /** A single one has the address of the gateway. */
+  /** If there is only one holder, it conflicts with the network's gateway. */
   readonly holders: readonly Port[];
 }
 
 /**
- * The addresses that a segment has twice. A shared address, as for anycast or VRRP, is none: it is routed to its
- * holders, or each of them also has an address of its own.
+ * The addresses that are used twice in a segment. A deliberately shared address, as for anycast or VRRP, is not a
+ * conflict: each holder either has a route for it, or also has a unique address.
  */
 export function listConflicts(facts: FactsView): readonly Conflict[] {
   const holdersByKey = new Map<string, Port[]>();
@@ -77,14 +80,17 @@ export function listConflicts(facts: FactsView): readonly Conflict[] {
   for (const port of listPorts(facts))
     if (port.segment && port.instance.reportsAddresses)
       for (const address of port.nic.addresses) listAt(holdersByKey, keyOf(port, address)).push(port);
-  const hasOwn = (port: Port, family: string) =>
-    port.nic.addresses.some((own) => familyOf(own) === family && holdersByKey.get(keyOf(port, own))?.length === 1);
+  const hasUniqueAddress = (port: Port, family: string) =>
+    port.nic.addresses.some(
+      (address) => familyOf(address) === family && holdersByKey.get(keyOf(port, address))?.length === 1,
+    );
   const conflicts: Conflict[] = [];
   for (const [key, holders] of holdersByKey) {
     const address = key.slice(0, key.indexOf(' '));
-    const needsIt = (port: Port) => !hasOwn(port, familyOf(address)) && !isRouted(port.nic, address);
-    const isTwice = holders.some(({ instance }) => instance !== holders[0]?.instance) && holders.some(needsIt);
-    if (isTwice || holders.some(({ network, nic }) => !nic.vlan && isGatewayOf(network, address)))
+    const dependsOnAddress = (port: Port) => !hasUniqueAddress(port, familyOf(address)) && !isRouted(port.nic, address);
+    const isDuplicate =
+      holders.some(({ instance }) => instance !== holders[0]?.instance) && holders.some(dependsOnAddress);
+    if (isDuplicate || holders.some(({ network, nic }) => !nic.vlan && isGatewayOf(network, address)))
       conflicts.push({ address, holders });
   }
   return conflicts;

@@ -86,7 +86,7 @@ const findParent = (facts: FactsView, member: string, name: string, bridge = '')
     .get(member)
     ?.find(({ ovnBridge }) => ovnBridge === bridge);
 
-/** The veths of uplinks whose Linux bridge is unknown. A managed bridge is no such case: the host routes its traffic. */
+/** The veths of uplinks whose Linux bridge is unknown. Omits managed bridges, because the host routes their traffic. */
 export const listBlindUplinks = (facts: FactsView): readonly Pick<LinkFacts, 'device' | 'member'>[] =>
   [...uplinksByMember(facts)].flatMap(([member, uplinks]) =>
     uplinks

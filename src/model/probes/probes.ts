@@ -34,9 +34,9 @@ export interface PlacedProbe extends ProbeResult {
   /** Time since the start of its last round. */
   readonly ageSeconds: number;
   readonly publication: Publication | undefined;
-  /** The instances that get its connections. */
+  /** The instances that receive the probe's connections. */
   readonly instances: readonly InstanceFacts[];
-  /** The backends of HAProxy to which they may pass its requests. */
+  /** The HAProxy backends to which these instances may pass the probe's requests. */
   readonly backends: readonly Backend[];
 }
 
@@ -55,9 +55,9 @@ export function locateAddress(
   const address = canonicalAddress(result.address ?? '') ?? '';
   const atAddress = [address, 'prefixes']
     .flatMap((key) => publicationsByAddress(facts).get(key) ?? [])
-    .filter((one) => contains(parsePrefix(one.address), parsePrefix(address)));
+    .filter((candidate) => contains(parsePrefix(candidate.address), parsePrefix(address)));
   const onLoopback = isLoopback(address) ? listPublications(facts).filter(({ isOnOwnHost }) => isOnOwnHost) : [];
-  const publication = [...atAddress, ...onLoopback].find((one) => mappingsOf(one, result.port).length > 0);
+  const publication = [...atAddress, ...onLoopback].find((candidate) => mappingsOf(candidate, result.port).length > 0);
   if (!publication) {
     const owner =
       result.owner && knownInstances(facts)?.find((instance) => result.owner?.startsWith(devicesOf(instance)));
@@ -73,24 +73,27 @@ export function locateAddress(
   return { publication, instances: [...new Set(instances)] };
 }
 
-/** HAProxy does not report its rules. A backend that is named like the site is taken to serve it. */
+/** HAProxy does not report its rules, so a backend that is named like the site is assumed to serve it. */
 function backendsBehind(facts: FactsView, host: string, instances: readonly InstanceFacts[]): readonly Backend[] {
   const names = instances.map(instanceName);
   const backends = backendsOf(facts).filter(({ balancers }) =>
-    balancers.some((one) => names.includes(instanceName(one))),
+    balancers.some((balancer) => names.includes(instanceName(balancer))),
   );
   const named = backends.filter(({ proxy }) => proxy === host || proxy === host.split('.')[0]);
   return named.length > 0 ? named : backends;
 }
 
-/** Returns a test for failures that say nothing about the service. */
-function findOwnFailures(facts: FactsView): (result: ProbeResult) => boolean {
+/** Returns a test for failures of rackwatch's own network or resolver, which say nothing about the probed service. */
+function createLocalFailureTest(facts: FactsView): (result: ProbeResult) => boolean {
   const results = currentList(facts, probesFacts, 'results');
   const resolves = results.some(({ seconds }) => seconds.resolve !== undefined);
   return ({ failure }) => failure?.isLocal === true && !(failure.step === 'resolve' && resolves);
 }
 
-/** A configured probe declares its service, so only a user's stop excuses it. */
+/**
+ * A configured probe shows that the user expects the service, so an instance that stopped by itself doesn't excuse its
+ * failure.
+ */
 const isExcused = ({ owner }: ProbeResult, instance: InstanceFacts): boolean =>
   owner ? isIdle(instance) || isAllowedToStop(instance) : isIdle(instance) && instance.stopReason !== 'itself';
 
@@ -106,12 +109,12 @@ function isExpected(result: ProbeResult, instances: readonly InstanceFacts[], ha
 function placeProbes(facts: FactsView, hasSeen: HasSeen): readonly PlacedProbe[] {
   const targets = probeTargets(facts);
   const published = targets && new Set(targets.map(({ name }) => name));
-  const isOwnFailure = findOwnFailures(facts);
+  const isLocalFailure = createLocalFailureTest(facts);
   const conditionOf = (result: ProbeResult, instances: readonly InstanceFacts[]): ProbeCondition => {
     if (!result.failure) return 'passes';
     if (instances.length > 0 && instances.every((instance) => isExcused(result, instance))) return 'idle';
     if (!isExpected(result, instances, hasSeen)) return 'unreached';
-    return isOwnFailure(result) ? 'cutOff' : 'fails';
+    return isLocalFailure(result) ? 'cutOff' : 'fails';
   };
   return facts.of(probesFacts).flatMap(({ ageSeconds, facts: { results = [], roundSeconds = 0 }, up }) =>
     results
@@ -153,15 +156,15 @@ export const reasonOf = ({ failure, onlyLargeFail }: ProbeResult): string =>
   onlyLargeFail ? 'answers small requests, but no large ones' : (failure?.reason ?? '');
 
 export interface Unprobed extends Candidate {
-  /** The entry of `targets` that would test it. */
+  /** The `targets` entry that would probe this candidate. */
   readonly line: string | undefined;
 }
 
-/** What the cluster publishes, and neither a probe nor a DNS query tests. */
+/** The published ports and addresses that neither a probe nor a DNS query tests. */
 export function listUnprobed(input: ProbeInput): readonly Unprobed[] {
   const probed = new Set([
-    ...listProbes(input).flatMap(({ port, publication: one }) =>
-      one ? [one.address, `${bracketIPv6(one.address)}:${port}`] : [],
+    ...listProbes(input).flatMap(({ port, publication }) =>
+      publication ? [publication.address, `${bracketIPv6(publication.address)}:${port}`] : [],
     ),
     ...input.facts.of(dnsFacts).map(({ facts: { server } }) => canonicalAddress(server?.name ?? '')),
   ]);

@@ -15,7 +15,7 @@ import { instanceThing } from '../things-of-facts.ts';
 
 /** Ports of an address that lead to the same place. */
 export interface PortMapping {
-  /** Absent for all other ports, which keep their numbers. */
+  /** Absent for the default mapping, which gets all other ports and keeps their numbers. */
   readonly ports?: { readonly listen: readonly PortRange[]; readonly target: readonly PortRange[] } | undefined;
   readonly instances: readonly InstanceFacts[];
   /** The target of a forward or load balancer. */
@@ -25,7 +25,7 @@ export interface PortMapping {
 /** An address at which the cluster offers something by TCP. */
 export interface Publication {
   readonly kind: Listener['kind'] | 'proxy device' | 'external route';
-  /** Id of the object. */
+  /** Id of the forward, load balancer, proxy device or external route. */
   readonly id: string;
   /** A prefix for an external route of several addresses. */
   readonly address: string;
@@ -33,7 +33,10 @@ export interface Publication {
   readonly mappings: readonly PortMapping[];
   readonly listener?: Listener;
   readonly isProxied?: boolean;
-  /** It listens on all addresses of a server whose API is not on the network, so rackwatch reaches it on loopback. */
+  /**
+   * Set if the device listens on all addresses of a server whose API has no network address. rackwatch then runs on
+   * that server, and reaches the device on loopback.
+   */
   readonly isOnOwnHost?: boolean;
 }
 
@@ -51,7 +54,7 @@ export const isLoopback = (address: string): boolean => address === '::1' || add
 
 function ofListener(listener: Listener): readonly Publication[] {
   const { address, hasNoPorts, kind, network, targets, thing } = listener;
-  // The pools of LXD name no targets.
+  // A load balancer that uses an LXD pool lists no targets.
   const usesPool = kind === 'load balancer' && !hasNoPorts && targets.length === 0;
   const mappings = usesPool ? [{ instances: [] }] : targets.filter(({ ports }) => !ports || ports.protocol === 'tcp');
   const projects = [network.project, ...targets.flatMap(({ instances }) => instances.map(({ project }) => project))];
@@ -73,7 +76,9 @@ export function addressesOfServer(facts: FactsView, name: string): readonly stri
   return [...apiAddressesOf(facts, name), ...routableAmong(links.flatMap(({ addresses = [] }) => addresses))];
 }
 
-/** For a device that listens on all addresses of a server: that of its API, or else another one. */
+/**
+ * Chooses an address for a device that listens on all addresses of a server. Prefers the address of the server's API.
+ */
 function addressOfServer(facts: FactsView, name: string, wildcard: string): string | undefined {
   const addresses = addressesOfServer(facts, name);
   // The proxy accepts both families at either wildcard.
@@ -114,7 +119,7 @@ const ofRoute = ([prefix, instances]: readonly [string, readonly InstanceFacts[]
 });
 
 export const listPublications = oncePerView((facts): readonly Publication[] => {
-  // A copy of an instance has the same devices. The one that runs has the port.
+  // A copy of an instance has the same proxy devices. Running instances come first, because they hold the ports.
   const withProxies = (knownInstances(facts) ?? [])
     .filter(({ proxies }) => proxies)
     .toSorted((a, b) => Number(isRunning(b)) - Number(isRunning(a)));
@@ -137,8 +142,8 @@ function indexOfPort(ranges: readonly PortRange[], port: number): number {
 
 /** The mappings that get the connections to a port. */
 export function mappingsOf({ mappings }: Publication, port: number): readonly PortMapping[] {
-  const own = mappings.filter(({ ports }) => ports && indexOfPort(ports.listen, port) >= 0);
-  return own.length > 0 ? own : mappings.filter(({ ports }) => !ports);
+  const explicit = mappings.filter(({ ports }) => ports && indexOfPort(ports.listen, port) >= 0);
+  return explicit.length > 0 ? explicit : mappings.filter(({ ports }) => !ports);
 }
 
 /** The port in the instance, or 0 for a unix socket. */

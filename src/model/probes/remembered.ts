@@ -14,8 +14,8 @@ import { knowsPublications } from './published.ts';
 import { matchesTarget, selectionOf } from './targets.ts';
 
 /**
- * The ports that have answered before, if the probes start while a list of LXD cannot be read. Their protocols are not
- * stored, so they only get a connection.
+ * Returns probes for the ports that have answered before, for the case that rackwatch starts while one of LXD's lists
+ * cannot be read. The protocols are not stored, so these probes only open a TCP connection.
  */
 export function rememberedTargets(facts: FactsView, remembered: Remembered): readonly ProbeTarget[] | undefined {
   const asked = facts.reachability(lxdFacts).filter(({ target }) => target === 'cluster' || target === 'instances');
@@ -24,7 +24,7 @@ export function rememberedTargets(facts: FactsView, remembered: Remembered): rea
   if (!derived || results?.length || asked.length < 2 || knowsPublications(facts)) return undefined;
   const targets = new Map<string, ProbeTarget>();
   for (const { host: address, name, owner, port } of remembered(ANSWERED_PORT).flatMap(
-    (one) => parseAnsweredPort(one) ?? [],
+    (storedName) => parseAnsweredPort(storedName) ?? [],
   )) {
     const isExcluded =
       exclude_targets.some((pattern) => matchesTarget(pattern, { name, publication: { address } })) ||

@@ -21,7 +21,9 @@ const instancesBehind = (publication: Publication, port: number): readonly Insta
   ...new Set(mappingsOf(publication, port).flatMap(({ instances }) => instances)),
 ];
 
-/** The published ports with the number of a site's port, and then the others that lead to a web server. */
+/**
+ * The published ports that have the same number as the site's port, followed by other ports that lead to a web server.
+ */
 export function listWebPorts(
   facts: FactsView,
   site: { readonly port: number; readonly protocol: string; readonly isOnServer: boolean },
@@ -34,8 +36,9 @@ export function listWebPorts(
   const reached: WebPort[] = [];
   for (const { port, publication } of ports) {
     const address = publication.isOnOwnHost ? '127.0.0.1' : publication.address;
-    const isOwn = !publication.isProxied || listensOnItsServer(facts, publication, `${bracketIPv6(address)}:${port}`);
-    if (isLoopback(address) ? site.isOnServer : isRoutable(address) && isOwn)
+    const isClusterAddress =
+      !publication.isProxied || listensOnItsServer(facts, publication, `${bracketIPv6(address)}:${port}`);
+    if (isLoopback(address) ? site.isOnServer : isRoutable(address) && isClusterAddress)
       reached.push({ address, port, instances: instancesBehind(publication, port) });
   }
   return reached;
@@ -64,7 +67,9 @@ export function sitesNotVerified(facts: FactsView, hasSeen: HasSeen): readonly N
         (probe.publication === publication || probe.instances.some((instance) => instances.includes(instance))),
     );
     if (isVisited) continue;
-    const owners = instances.map((one) => (hasOnlyDefaultProject(facts) ? one.name : instanceName(one))).join(', ');
+    const owners = instances
+      .map((instance) => (hasOnlyDefaultProject(facts) ? instance.name : instanceName(instance)))
+      .join(', ');
     items.push({
       source: probesFacts.source,
       subject: `the web sites at ${name}${owners && ` (${owners})`}`,

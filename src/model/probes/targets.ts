@@ -50,7 +50,7 @@ export interface Candidate {
   readonly publication: Publication;
   readonly name: string;
   readonly target?: ProbeTarget;
-  /** Why it gets no derived probe. */
+  /** Why the candidate gets no derived probe. */
   readonly obstacle?: string | undefined;
   /** A configured probe would be useful. */
   readonly needsProbe?: boolean;
@@ -65,7 +65,9 @@ const firstPorts = (ranges: readonly PortRange[]): readonly number[] =>
     )
     .filter((port) => port > 0 && port <= 65_535);
 
-/** The ports on which instances listen, according to the objects that lead to them. */
+/**
+ * The ports on which instances listen, according to the forwards, load balancers and proxy devices that lead to them.
+ */
 const servedPorts = oncePerView((facts) => {
   const served = new Map<InstanceFacts, number[]>();
   for (const { instances, ports } of listPublications(facts).flatMap(({ mappings }) => mappings))
@@ -73,13 +75,16 @@ const servedPorts = oncePerView((facts) => {
   return served;
 });
 
-/** After a restart, the stored ports take the place of the first results. */
+/** The last results by owner. Includes the stored ports, because there are no results yet after a restart. */
 const lastResults = oncePerView((facts) => {
   const stored = knownList(facts, probesFacts, 'answeredPorts')?.map((port) => ({ ...port, hasAnswered: true }));
   return groupBy([...(knownList(facts, probesFacts, 'results') ?? []), ...(stored ?? [])], ({ owner }) => owner);
 });
 
-/** A default target gets all ports. It keeps its probes while its instance is stopped or has another address. */
+/**
+ * The ports to probe. A forward's default target receives all ports, so the known ports of its instance are used. While
+ * the instance is stopped or has another address, the previous probes are kept.
+ */
 function portsOf(facts: FactsView, { id, kind, mappings }: Publication): readonly number[] {
   const ofMapping = ({ instances, ports }: PortMapping) => {
     if (ports || kind !== 'forward') return firstPorts(ports?.listen ?? []);
@@ -98,7 +103,7 @@ function describePort(facts: FactsView, publication: Publication, port: number):
   const { address: host, id: owner, isProxied = false, kind } = publication;
   const mappings = mappingsOf(publication, port);
   const targetPorts = mappings.map((mapping) => targetPortOf(mapping, port));
-  const [protocol = 'tcp', other] = new Set(targetPorts.map((one) => protocols[one] ?? 'tcp'));
+  const [protocol = 'tcp', other] = new Set(targetPorts.map((targetPort) => protocols[targetPort] ?? 'tcp'));
   const name = `${bracketIPv6(host)}:${port}`;
   const candidate = {
     publication,
@@ -106,8 +111,9 @@ function describePort(facts: FactsView, publication: Publication, port: number):
     target: { name, protocol: other ? 'tcp' : protocol, host, port, owner, isProxied },
   } as const;
   const [service] =
-    sensitiveServices.find(([, first, last]) => [port, ...targetPorts].some((one) => one >= first && one <= last)) ??
-    [];
+    sensitiveServices.find(([, first, last]) =>
+      [port, ...targetPorts].some((number) => number >= first && number <= last),
+    ) ?? [];
   if (service) return { ...candidate, obstacle: `${service} does not tolerate empty connections` };
   if (host === '0.0.0.0' || host === '::')
     return { ...candidate, obstacle: 'its server reports no address: set core.https_address', needsProbe: true };
@@ -143,10 +149,14 @@ export function matchesTarget(pattern: string, { name, publication: { address } 
     .replace(/^\[(.+)\]/, (_, inner: string) => `[${canonicalAddress(inner) ?? inner}]`);
   // An IPv6 address can end like a port.
   const spellings = text.startsWith('*:') ? [name] : [name, address, bracketIPv6(address)];
-  return spellings.some((one) => matchesWildcard(text, one)) || contains(parsePrefix(text), parsePrefix(address));
+  return (
+    spellings.some((spelling) => matchesWildcard(text, spelling)) || contains(parsePrefix(text), parsePrefix(address))
+  );
 }
 
-/** A stopped instance has no address, so a target without an instance may belong to any stopped one of its network. */
+/**
+ * A stopped instance has no address, so a target without an instance may belong to any stopped instance on its network.
+ */
 function isOfProject(facts: FactsView, pattern: string, { id, listener, mappings, projects }: Publication): boolean {
   const isInDoubt = listener && !lastResults(facts).has(id) && mappings.some(({ instances }) => instances.length === 0);
   const others = isInDoubt ? projectsWithoutAddress(facts, listener) : [];
@@ -157,7 +167,10 @@ const noSelection: ProbeSelection = { derived: false, exclude_projects: [], excl
 export const selectionOf = (facts: FactsView): ProbeSelection =>
   facts.of(probesFacts).find((target) => target.facts.selection)?.facts.selection ?? noSelection;
 
-/** All that the cluster publishes. The objects take turns, so that one with many ports does not use up the limit. */
+/**
+ * Everything that the cluster publishes. The publications take turns, so that one with many ports cannot use up the
+ * probe limit.
+ */
 export const listCandidates = oncePerView((facts): readonly Candidate[] => {
   const { derived, exclude_projects, exclude_targets } = selectionOf(facts);
   const ranked = listPublications(facts).flatMap((publication) => {
@@ -184,8 +197,9 @@ export const listCandidates = oncePerView((facts): readonly Candidate[] => {
 });
 
 /**
- * Undefined while LXD does not answer. The probes then go on, and show whether clients notice.
- * @param earlier they go on if their list is unknown. Default: the running probes.
+ * The derived probes to run. Undefined if derived probes are off. Also undefined while LXD's lists are unknown: the
+ * running probes then continue, and show whether clients are affected.
+ * @param earlier probes to keep if the list that would contain their owner is unknown. Defaults to the running probes.
  */
 export function probeTargets(
   facts: FactsView,
@@ -197,10 +211,12 @@ export function probeTargets(
   return knowsPublications(facts) ? listed : [...listed, ...unlistedTargets(facts, earlier)].slice(0, MAX_PROBES);
 }
 
-/** The start of the ids of its proxy devices. */
+/** The common prefix of the ids of an instance's proxy devices. */
 export const devicesOf = (instance: InstanceFacts): string => partOf(instanceThing(instance), '').id;
 
-/** The probes whose forward, load balancer or instance would be in a list that is unknown. */
+/**
+ * The earlier probes to keep, because the list that would contain their forward, load balancer or instance is unknown.
+ */
 function unlistedTargets(facts: FactsView, earlier: readonly ProbeTarget[]): readonly ProbeTarget[] {
   const names = new Set(listCandidates(facts).map(({ name }) => name));
   const networks = knownList(facts, lxdFacts, 'networks') ?? [];

@@ -28,11 +28,11 @@ export interface Override {
   readonly minimum?: number | undefined;
 }
 
-/** All that has redundancy in the cluster. Metrics, checks, pages and preflight read it. */
+/** Everything in the cluster that has redundancy. Used by metrics, checks, the web UI and preflight. */
 export interface Services {
   readonly all: readonly Service[];
   readonly rows: readonly ServiceRow[];
-  /** Those of `all` that are pools, and the daemons of Ceph. */
+  /** `pools` and `cephDaemons` are subsets of `all`. */
   readonly pools: readonly PoolService[];
   readonly cephDaemons: readonly Service[];
   readonly osds: readonly OsdUnit[];
@@ -59,7 +59,7 @@ export function listServices(facts: FactsView, options: Options): Services {
     return cached.services;
   const { hasSeen = () => false, nowMs, overrides = [], servers = {} } = options;
   const isConfigured = (component: string, name: string) =>
-    overrides.some((one) => one.component === component && one.name === name);
+    overrides.some((override) => override.component === component && override.name === name);
   const services = survey(
     { isConfigured, facts, nowMs, hasSeen, servers, locate: createLocator(facts, servers) },
     overrides,

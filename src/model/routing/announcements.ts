@@ -14,7 +14,10 @@ export interface Announcement {
   readonly origin: Origin | 'config';
   /** True if the route must be announced now, false if it must not be, undefined if both are acceptable or unknown. */
   readonly isRequired: boolean | undefined;
-  /** Set for an instance that ran when its member stopped answering. Its prefix is required if nothing else needs it. */
+  /**
+   * Set for an instance that was running when its member stopped answering. The route then stays required, unless
+   * another announcement of the same prefix is required.
+   */
   readonly wasRequired?: true;
 }
 

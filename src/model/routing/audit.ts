@@ -82,8 +82,9 @@ function findUnexpectedRoutes(
 ): UnexpectedRoute[] {
   const hosts = new Set(peers.flatMap(({ name, role }) => (role === 'host' ? [name] : [])));
   const belongsToCluster = (nexthop: string) => plan.nexthops.has(nexthop) || hosts.has(nexthop);
-  // Without an expected next hop, a host may use any address of its own. We only know those in the family of its session.
-  const leadsToNobody = (nexthop: string, peer: string, isOpen: boolean) =>
+  // Without an expected next hop, a host may use any of its addresses. rackwatch only knows the host's address in the
+  // family of its session.
+  const isUnknownNexthop = (nexthop: string, peer: string, isOpen: boolean) =>
     hosts.has(peer) &&
     (!isOpen || isIP(nexthop) === isIP(peer)) &&
     !nexthop.startsWith('fe80:') &&
@@ -91,7 +92,7 @@ function findUnexpectedRoutes(
   const isWrong = (nexthop: string, peer: string, allowed: readonly string[]) => {
     if (allowed.includes(nexthop) || allowed.includes(ANY_NEXTHOP)) return false;
     const isOpen = allowed.includes('');
-    return belongsToCluster(nexthop) ? !isOpen : leadsToNobody(nexthop, peer, isOpen);
+    return belongsToCluster(nexthop) ? !isOpen : isUnknownNexthop(nexthop, peer, isOpen);
   };
   return prefixesToCheck.flatMap(({ allowed, paths, prefix }) => {
     const wrong: string[] = [];

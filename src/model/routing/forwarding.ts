@@ -7,7 +7,7 @@ import { families } from './announcements.ts';
 type Family = FrrForwarding['afi'];
 const FORWARDED = 'forwarded_family';
 
-/** Remembers the families that a router has forwarded. They are never missing. */
+/** Remembers the address families that a router has forwarded. These entries never count as missing. */
 export const listForwarded = ({ forwarding = [] }: Partial<FrrFacts>): Inventory => ({
   kind: FORWARDED,
   things: forwarding.flatMap(({ afi, isOn }) => (isOn ? { name: afi } : [])),
@@ -15,8 +15,9 @@ export const listForwarded = ({ forwarding = [] }: Partial<FrrFacts>): Inventory
 });
 
 /**
- * The families for which others send traffic through the router. FRR also runs on route reflectors and on hosts that
- * announce their own address, so one with a single neighbouring AS or OSPF link only counts once it has forwarded.
+ * The address families for which other machines send traffic through the router. FRR also runs on route reflectors and
+ * on hosts that announce their own address, so a router with a single neighbouring AS or OSPF link only counts once it
+ * has had forwarding enabled.
  */
 export function routedFamilies(router: Partial<FrrFacts>, target: string, hasSeen: HasSeen): readonly Family[] {
   const { ospfAdjacentInterfaces = [], peers = [], vrrp = [] } = router;
@@ -34,7 +35,7 @@ export function routedFamilies(router: Partial<FrrFacts>, target: string, hasSee
   });
 }
 
-/** The families that the router routes, and does not forward. */
+/** The address families that the router should route, but for which forwarding is disabled. */
 export const droppedFamilies = (
   router: Partial<FrrFacts>,
   target: string,

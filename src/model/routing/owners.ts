@@ -14,13 +14,13 @@ export type PrefixOwner = 'lxd' | 'router';
 
 const planOf = oncePerView((facts) => planRoutes(facts, { expect: [], ignore: [], origins }));
 
-/** The routes of LXD that a prefix stands for: its own, or those that it aggregates. */
+/** LXD's routes that are equal to the prefix or aggregated by it. */
 function destinationsIn(facts: FactsView, text: string): readonly Destination[] {
   const outer = parsePrefix(text);
   return planOf(facts).destinations.filter(({ prefix }) => contains(outer, prefix));
 }
 
-/** Undefined if it is not known at present: LXD may have dropped a route that a router still has. */
+/** Undefined if the owner is currently unknown. For example, LXD may have dropped a route that a router still has. */
 export function ownerOfPrefix(
   facts: FactsView,
   { routes }: Partial<FrrFacts>,
@@ -44,7 +44,7 @@ export function ownerOfPrefix(
   return isOfInstance || planOf(facts).isReserved(prefix) ? 'lxd' : undefined;
 }
 
-/** For a prefix of LXD. */
+/** Only meaningful for a prefix whose owner is LXD. */
 export const isPrefixDeleted = (facts: FactsView, prefix: string): boolean =>
   knowsNetworks(facts) && !knownInstances(facts)?.some(lacksDevices) && destinationsIn(facts, prefix).length === 0;
 
@@ -53,7 +53,7 @@ export function isPrefixIdle(facts: FactsView, prefix: string, owner: string | u
   const view = viewCluster(facts);
   const mayBeEvacuated = !isInTable && (view.members ?? []).some((member) => reportedPhase(member, view));
   if (owner !== 'lxd') return owner === undefined && mayBeEvacuated;
-  // Nothing excuses the loss while LXD is not read.
+  // While LXD's networks are unknown, nothing shows that the prefix may be gone.
   if (!knowsNetworks(facts) && destinationsIn(facts, prefix).length === 0) return false;
   return destinationsIn(facts, prefix).every(({ allowed, expected, prefix: { text } }) => {
     const instances = instancesByPrefix(facts).get(text);

@@ -24,7 +24,7 @@ export interface PlanOptions {
   readonly origins: readonly Origin[];
 }
 
-/** In `allowed`, for a route of the configuration without a next hop. */
+/** Appears in `allowed` for a configured route without a next hop. */
 export const ANY_NEXTHOP = '*';
 
 /** Expected and allowed routes of a prefix. */
@@ -145,7 +145,7 @@ export const instancesByPrefix = oncePerView((facts): ReadonlyMap<string, readon
   return byPrefix;
 });
 
-/** The members that announce each listen address of a bridge. All members announce those of OVN. */
+/** The members that announce each listen address of a bridge. OVN's listen addresses are announced by all members. */
 export const announcersByPrefix = oncePerView((facts): ReadonlyMap<string, readonly string[]> => {
   const byPrefix = new Map<string, string[]>();
   for (const { forwards = [] } of knownList(facts, lxdFacts, 'networks') ?? [])
@@ -156,9 +156,7 @@ export const announcersByPrefix = oncePerView((facts): ReadonlyMap<string, reado
   return byPrefix;
 });
 
-/**
- * Announcements of each instance, in the order of `instancesOf`. Undefined while the instances are unknown.
- */
+/** Announcements of each instance, in the order of `knownInstances`. Undefined while the instances are unknown. */
 const announcementsOfInstances = oncePerView((facts): readonly (readonly Announcement[])[] | undefined => {
   const networks = networksByName(facts);
   const hasPeers = hasBgpPeers([...networks.values()]);

@@ -71,7 +71,10 @@ export const contains = (outer: Prefix | undefined, inner: Prefix | undefined): 
   outer.length <= inner.length &&
   (outer.network ^ inner.network) >> BigInt(addressBits[outer.family] - outer.length) === 0n;
 
-/** The prefix that contains all addresses of a family. @param family `ipv4` or `ipv6`, which a VRF can follow */
+/**
+ * The prefix that contains all addresses of a family.
+ * @param family `ipv4` or `ipv6`, optionally followed by a VRF name
+ */
 export const allAddressesOf = (family: string): string => (family.startsWith('ipv6') ? '::/0' : '0.0.0.0/0');
 
 function parseAddress(address: string): bigint | undefined {

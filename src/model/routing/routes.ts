@@ -47,7 +47,7 @@ function requestPrefixes({ prefixes, prefixesByFamily }: Plan, { complete, reque
   if (incompleteFamily) request(others.length > 0 ? prefixes : prefixesByFamily[incompleteFamily]);
 }
 
-/** For facts that are only assumed: their audit does not change which prefixes the routers are asked for. */
+/** For simulated facts. Auditing the returned view does not change which prefixes the routers are asked for. */
 export const withoutRequests = (facts: FactsView): FactsView =>
   changeTargets(facts, frrFacts, (router) =>
     changeFacts(router, ({ routes }) => (routes ? { routes: { ...routes, request: () => undefined } } : {})),

@@ -55,8 +55,8 @@ export function listAnnouncingSessions(
 /** The sessions in which the responding routers should receive the routes to the internet. */
 export function listProviderSessions(facts: FactsView, family: string): readonly AnnouncingSession[] {
   const sessions: RouterPeer[] = [];
-  for (const { facts: own, target: router, up } of facts.of(frrFacts))
-    for (const peer of own.peers ?? []) if (up && peer.role === 'transit') sessions.push({ router, peer });
+  for (const { facts: routerFacts, target: router, up } of facts.of(frrFacts))
+    for (const peer of routerFacts.peers ?? []) if (up && peer.role === 'transit') sessions.push({ router, peer });
   return ofFamily(sessions, family);
 }
 
@@ -70,7 +70,9 @@ function ofFamily(sessions: readonly RouterPeer[], family: string): readonly Ann
     }));
 }
 
-/** One working session brings the route to its router, so the others only matter if the router has none. */
+/**
+ * Returns the sessions of the routers that have no working session. One working session is enough to deliver the route.
+ */
 export function listLostSessions(sessions: readonly AnnouncingSession[]): readonly AnnouncingSession[] {
   const served = new Set(sessions.filter(({ works }) => works).map(({ router }) => router));
   return sessions.filter(({ router }) => !served.has(router));

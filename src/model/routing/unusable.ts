@@ -11,7 +11,7 @@ export interface UnusableRoute {
   readonly peer: string;
   readonly isFromProvider: boolean;
   readonly nexthop: string;
-  /** Otherwise, its next hop is unreachable. */
+  /** If false, the path is unused because its next hop is unreachable. */
   readonly isDampened: boolean;
   /** The same for all routes with this next hop and reason, on all routers. */
   readonly thing: Thing;
@@ -47,7 +47,10 @@ export const unusableRoutes = oncePerView((facts): ReadonlyMap<string, readonly 
   return groupBy(routers.flatMap(listOfRouter), ({ prefix }) => prefix);
 });
 
-/** The things of the faults that can explain why a router, or any router, has no route to the prefix. */
+/**
+ * The ids of the things whose faults can explain why a router has no route to the prefix. Covers all routers by
+ * default.
+ */
 export const idsOfUnusableRoutes = (facts: FactsView, prefix: string, router?: string): readonly string[] =>
   (unusableRoutes(facts).get(prefix) ?? [])
     .filter((route) => route.router === (router ?? route.router))

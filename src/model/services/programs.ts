@@ -14,7 +14,7 @@ function serviceOfTarget(target: string): Service {
 export const listPrograms = oncePerView((facts) =>
   (Object.keys(programNames) as (keyof typeof programNames)[]).flatMap((source) => {
     const known = new Map(
-      facts.of<{ service: Service; answers: boolean }>({ source }).map((one) => [one.target, one.facts]),
+      facts.of<{ service: Service; answers: boolean }>({ source }).map((read) => [read.target, read.facts]),
     );
     return facts.reachability({ source }).flatMap(({ target, up }) => {
       const service = source === 'nginx' ? serviceOfTarget(target) : known.get(target)?.service;

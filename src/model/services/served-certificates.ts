@@ -10,10 +10,10 @@ import { type Thing, thingOf } from '../things.ts';
 /** One place at which a certificate is served. */
 interface Use {
   readonly certificate: ServedCertificate;
-  /** Display name of what serves it. */
+  /** Display name of the HAProxy target or the probe. */
   readonly server: string;
   readonly file?: string;
-  /** A derived probe sends no name, so clients may get another certificate. */
+  /** Set for a derived probe. It sends no server name (SNI), so real clients may get a different certificate. */
   readonly isFallback?: boolean;
 }
 

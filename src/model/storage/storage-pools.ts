@@ -4,7 +4,7 @@ import type { LxdFacts, StoragePoolFacts } from '../../sources/lxd/facts.ts';
 import { knownList } from '../known-list.ts';
 import { nodesByMember } from '../members/hosts.ts';
 
-/** The Ceph pools that hold a storage pool of LXD: one for RBD, and those of the data and metadata for CephFS. */
+/** The Ceph pools behind an LXD storage pool: one pool for RBD, or the data and metadata pools for CephFS. */
 export function cephPoolsOf(
   facts: FactsView,
   { cephPool, driver, filesystem, name }: StoragePoolFacts,
@@ -20,13 +20,17 @@ export function cephPoolsOf(
 type PoolUseFacts = LxdFacts['poolUse'][number];
 
 export interface PoolUse extends PoolUseFacts {
-  /** Set if node_exporter reports the reserve of its file system. It includes that reserve, and so do the ratios. */
+  /**
+   * Only set if node_exporter reports the reserved space of the pool's file system. This value and the ratios then
+   * include that space.
+   */
   readonly usedBytes?: number;
 }
 
 /**
- * The server counts the reserve of root as free, although containers cannot use it. A file system counts it as used.
- * Only the size identifies the file system of a pool, so this takes its reserve, and never the usage of another disk.
+ * Counts the space that is reserved for root as used, because containers cannot use it. The server reports it as free.
+ * The pool's file system can only be matched by size, and the match may be wrong, so only its reserved space is used,
+ * not its usage.
  */
 export function withReserve(facts: FactsView, pool: PoolUseFacts): PoolUse {
   const { driver, member = '', sizeBytes } = pool;

@@ -13,12 +13,12 @@ export interface Volume {
   readonly project: string;
   readonly name: string;
   readonly pool: string | undefined;
-  /** A custom volume only has one in a local pool of a cluster. */
+  /** For a custom volume, only set if the volume is in a local pool of a cluster. */
   readonly member: string | undefined;
   readonly usedBytes: number;
-  /** Undefined if only its pool limits it. */
+  /** Undefined if only the pool limits the volume's size. */
   readonly sizeBytes: number | undefined;
-  /** `usedBytes` counts the allocated blocks, which deleted data keeps. */
+  /** Set if `usedBytes` counts allocated blocks, which can include deleted data. */
   readonly isUpperBound?: boolean | undefined;
 }
 
@@ -31,7 +31,7 @@ const devicesByInstance = oncePerView((facts) => groupBy(currentList(facts, lxdF
 const mountsByInstance = oncePerView((facts) => groupBy(currentList(facts, lxdFacts, 'filesystems'), instanceName));
 
 /** Without a quota, the size of a ZFS dataset is its usage plus the free space of the pool. */
-const ownSize = (disk: DiskFacts, device: DiskFacts | undefined) =>
+const quotaOrSize = (disk: DiskFacts, device: DiskFacts | undefined) =>
   disk.isDataset && device?.sizeBytes === undefined ? undefined : disk.sizeBytes;
 
 function rootDisks(facts: FactsView): Iterable<Volume> {
@@ -44,7 +44,7 @@ function rootDisks(facts: FactsView): Iterable<Volume> {
     const { kind, member, pools } = instancesByName(facts).get(id) ?? {};
     const devices = devicesByInstance(facts).get(id);
     const device = devices?.find(({ isRoot }) => isRoot);
-    const sizeBytes = kind === 'virtual-machine' ? disk.sizeBytes : ownSize(disk, device);
+    const sizeBytes = kind === 'virtual-machine' ? disk.sizeBytes : quotaOrSize(disk, device);
     byId.set(id, { id, kind: 'root', project, name, pool: pools?.[0], member, usedBytes, sizeBytes, isUpperBound });
   }
   return byId.values();
@@ -69,7 +69,9 @@ function customVolumes(facts: FactsView): Iterable<Volume> {
 
 type VolumeUse = LxdFacts['volumeUse'][number];
 
-/** The usage as the instances report it. On LXD and on Ceph, the list of a pool has none. */
+/**
+ * The usage of custom volumes as their instances report it. On LXD and on Ceph, a pool's volume list includes no usage.
+ */
 function attachedVolumes(facts: FactsView) {
   const pools = new Map(knownList(facts, lxdFacts, 'pools')?.map((pool) => [pool.name, pool]));
   const ofDevices: VolumeUse[] = [];
@@ -87,10 +89,11 @@ function attachedVolumes(facts: FactsView) {
         sizeBytes: device.sizeBytes,
         isUpperBound: !path || undefined,
       });
-    // These mounts can show the whole pool. In a virtual machine, they do not show their type.
+    // With some drivers, a mount shows the usage of the whole pool. A virtual machine doesn't report the type of its
+    // mounts.
     if (driverOf(pool).mountsShowPool || device?.isUpperBound) continue;
     const mount = findDisk(mountsByInstance(facts).get(instance), path);
-    if (mount) ofMounts.push({ ...key, usedBytes: mount.usedBytes, sizeBytes: ownSize(mount, device) });
+    if (mount) ofMounts.push({ ...key, usedBytes: mount.usedBytes, sizeBytes: quotaOrSize(mount, device) });
   }
   return { ofDevices, ofMounts };
 }

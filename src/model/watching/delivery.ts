@@ -1,7 +1,10 @@
-/** What rackwatch knows about the way of its alerts. `waiting` is neither proved nor failed, as just after a start. */
+/**
+ * What rackwatch knows about the delivery of its alerts. `waiting` means that there is no result yet, as just after a
+ * start.
+ */
 export interface Delivery {
   readonly scrapes: 'works' | 'missing' | 'waiting' | 'unknown';
-  /** It `works` if it has the alert Watchdog of our rules. */
+  /** `works` if Alertmanager has received the Watchdog alert from rackwatch's rules. */
   readonly alertmanager: 'works' | 'silent' | 'no-watchdog' | 'waiting' | 'unknown';
   /** Why Alertmanager is `silent` or `unknown`. */
   readonly reason?: string | undefined;
@@ -14,18 +17,18 @@ export interface ActiveAlert {
   readonly startedAtMs: number;
 }
 
-/** In the order of a start, so that Prometheus finds the new routes. */
+/** Alertmanager comes first, so that its new routes are in place when Prometheus sends alerts. */
 export const alertingPrograms = ['alertmanager', 'prometheus'] as const;
 export type AlertingProgram = (typeof alertingPrograms)[number];
 
 /**
- * `foreign` files are maintained by hand, or are those of another cluster. An `unverified` file is edited and lacks the
- * current digest, so only its owner knows whether it has the current settings.
+ * `foreign` files are maintained by hand, or belong to another cluster. An `unverified` file was edited and lacks the
+ * current digest, so only the user knows whether it has the current settings.
  */
 export type FileState = 'current' | 'outdated' | 'unverified' | 'foreign' | 'unknown';
 
 /** Whether the programs run the files that `configure` would write now. */
 export interface RunningFiles extends Readonly<Record<AlertingProgram, FileState>> {
-  /** Applies the configuration. */
+  /** The command that applies the configuration. */
   readonly command: string;
 }

@@ -9,7 +9,10 @@ import { findOutdatedMemberNames } from './outdated/member-names.ts';
 import { findOutdatedRoleSettings } from './outdated/roles.ts';
 import type { OutdatedSetting } from './outdated/setting.ts';
 
-/** The settings that a change of the cluster has made outdated. Each needs a replacement that is seen to work. */
+/**
+ * The settings that are outdated after a change in the cluster. A setting is only reported if its replacement is seen
+ * to work.
+ */
 export function findOutdatedSettings(
   facts: FactsView,
   views: readonly TargetView[],

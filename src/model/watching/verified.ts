@@ -15,7 +15,7 @@ import { dnsServers } from '../services/dns.ts';
 import { isFresh, isOsdUp } from '../storage/ceph-layout.ts';
 import { describeMissingBmcs } from './not-verified/servers.ts';
 
-/** `11 of 12 OSDs are up`, or nothing without items. The predicate is in the plural and in the singular. */
+/** Returns a text such as `11 of 12 OSDs are up`, or nothing if there are no items. */
 function count<T>(
   items: readonly T[],
   isGood: (item: T) => unknown,
@@ -42,7 +42,7 @@ function verifyHosts(facts: FactsView): readonly string[] {
     ...count(zpools, ({ state }) => state === 'online', ['ZFS pools are online', 'ZFS pool is online'], suffix),
     ...count(
       arrays,
-      (one) => one.active >= one.required,
+      (array) => array.active >= array.required,
       ['RAID arrays are complete', 'RAID array is complete'],
       suffix,
     ),
@@ -50,7 +50,8 @@ function verifyHosts(facts: FactsView): readonly string[] {
 }
 
 /**
- * The links of the chains in docs/reference/detection.md for which there are current facts. No total omits what has failed.
+ * Summarizes each step of the chains in docs/reference/detection.md for which there are current facts. Totals always
+ * include the failed items.
  * @param conditionOf returns the availability of an instance
  */
 export function listVerified(
@@ -63,7 +64,9 @@ export function listVerified(
   );
   const expected = new Set(instances);
   const runningUuids = new Set(instances.filter(isRunning).map(({ uuid }) => uuid));
-  const withInterfaces = instances.filter((one) => (one.reportsAddresses || !isRunning(one)) && one.nics.length > 0);
+  const withInterfaces = instances.filter(
+    (instance) => (instance.reportsAddresses || !isRunning(instance)) && instance.nics.length > 0,
+  );
   const affected = instances.filter((instance) => isRunning(instance) && conditionOf(instance) === 'down');
   const silentRouters = facts
     .reachability(frrFacts)
@@ -93,10 +96,11 @@ export function listVerified(
       ['instances run', 'instance runs'],
       affected.length > 0 ? `, ${affected.length} of them affected by a fault` : '',
     ),
-    ...count(withInterfaces, (one) => isRunning(one) && one.nics.some(({ addresses }) => addresses.length > 0), [
-      'instances have an address',
-      'instance has an address',
-    ]),
+    ...count(
+      withInterfaces,
+      (instance) => isRunning(instance) && instance.nics.some(({ addresses }) => addresses.length > 0),
+      ['instances have an address', 'instance has an address'],
+    ),
     ...count(
       ceph.flatMap(({ osds = [] }) => osds),
       isOsdUp,

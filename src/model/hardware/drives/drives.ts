@@ -15,12 +15,12 @@ import { distrustRaidVolume } from './raid-volumes.ts';
 interface Report extends DriveReport {
   readonly source: string;
   readonly member: string;
-  /** Whether the source has a current answer about the health, good or bad. */
+  /** Whether the source currently reports the drive's health, good or bad. */
   readonly isVerified: boolean;
   readonly component?: BmcFacts['components'][number];
 }
 
-/** A physical drive, as all sources describe it together. Its id is unique on its member. */
+/** A physical drive, combined from the reports of all sources. Its id is unique on its member. */
 export interface Drive extends Omit<Report, 'source'> {
   readonly thing: Thing;
   /** The serial number, or else the best name that a source has. */
@@ -40,10 +40,10 @@ export const drivesByMember = oncePerView((facts): ReadonlyMap<string, readonly 
         .map(withoutOutdatedSample);
       const ids = groups.map(idsOf);
       const isOnlyOfNode = (index: number) => groups[index]?.[0]?.source === nodeFacts.source;
-      const rivalsOf = (index: number) =>
+      const competingIdsOf = (index: number) =>
         ids.filter((_, i) => i !== index && (isOnlyOfNode(index) || !isOnlyOfNode(i)));
       const uniqueId = (index: number) =>
-        ids[index]?.find((id, rank) => rivalsOf(index).every((other) => other[rank] !== id)) ?? String(index);
+        ids[index]?.find((id, rank) => competingIdsOf(index).every((other) => other[rank] !== id)) ?? String(index);
       return [member, groups.map((group, index) => toDrive(member, uniqueId(index), group))];
     }),
   );
@@ -105,7 +105,10 @@ const reportsOfBmcs = (facts: FactsView): readonly Report[] =>
     }),
   );
 
-/** The possible ids, the best first. Ceph's is known before the serial number, and an id must not change during a fault. */
+/**
+ * The possible ids of a drive, best first. Ceph's id takes precedence over the serial number, because it is known
+ * earlier and an id must not change during a fault.
+ */
 const idsOf = (group: readonly Report[]): readonly string[] =>
   group
     .slice(0, 1)
@@ -119,17 +122,17 @@ function toDrive(member: string, id: string, reports: readonly Report[]): Drive 
   const first = <K extends keyof Report>(key: K, among = reports) =>
     among.find((report) => report[key] !== undefined)?.[key];
   const component = first('component');
-  // node_exporter can have an old device name, or that of an NVMe controller.
+  // node_exporter can report an outdated device name, or the name of an NVMe controller.
   const hostsFirst = reports.filter(({ source }) => source !== nodeFacts.source).toReversed();
-  // smartctl and the BMC have the number on the label, but udev may not.
+  // smartctl and the BMC report the serial number that is printed on the drive. udev may report a different one.
   const serial =
     first(
       'serial',
       reports.filter((report) => report.smart ?? report.component),
     ) ?? first('serial');
-  // Ceph has the name of the device from the start of the daemon.
+  // Ceph reports the name that the device had when the daemon started, which may be outdated.
   const device = first('device', hostsFirst) ?? first('device');
-  // Ceph's own figure only repeats the device statistics of the sample.
+  // Ceph derives its wear value from the same SMART statistics, so it is implausible whenever they are.
   const isImplausible = reports.some(({ smart }) => smart?.hasImplausibleWear);
   const wear = reports
     .map(
@@ -161,13 +164,18 @@ function toDrive(member: string, id: string, reports: readonly Report[]): Drive 
   };
 }
 
-/** The highest wear, including the life left according to the BMC, which has a check of its own. */
+/**
+ * The highest reported wear. Unlike `wearRatio`, this includes the BMC's remaining life, which has a separate check.
+ */
 export const wearOf = ({ component, wearRatio }: Drive): number | undefined =>
   component?.lifeLeftRatio === undefined
     ? wearRatio
     : Math.max(wearRatio ?? 0, Number((1 - component.lifeLeftRatio).toFixed(4)));
 
-/** The samples that can show heat or the end of the rated writes. node_exporter's is usually newer than Ceph's. */
+/**
+ * The SMART samples to check for overheating and exceeded write endurance. node_exporter's sample is usually newer than
+ * Ceph's.
+ */
 export const samplesOf = ({ reports, smart }: Drive): readonly NonNullable<Drive['smart']>[] =>
   [reports.find(({ source }) => source === nodeFacts.source)?.smart, smart].filter((sample) => sample !== undefined);
 
@@ -177,7 +185,7 @@ export const lacksWear = (drive: Drive): boolean =>
 
 export type DriveLabel = Pick<Drive, 'name' | 'serial' | 'member' | 'bay' | 'daemons' | 'component'>;
 
-/** `WKD3F8K2 in bay 1`. Without a bay, the name that the BMC uses often shows the place. */
+/** `WKD3F8K2 in bay 1`. If the bay is unknown, adds the BMC's name for the drive, which often shows its location. */
 export function nameWithBay({ bay, component, name }: DriveLabel): string {
   if (bay !== undefined) return name.includes(`(${describeBay(bay)})`) ? name : `${name} in ${describeBay(bay)}`;
   return component && component.name !== name ? `${name} (${component.name})` : name;

@@ -50,7 +50,9 @@ function* errorsIn(smart: NonNullable<Drive['smart']>, media: Drive['media']): G
 
 type Why = Unread & { readonly source: string };
 
-/** Why the health of a drive, or the SMART data beside the health from its BMC, is unknown. */
+/**
+ * Explains why the health of a drive is unknown, or why its SMART data is missing although the BMC reports its health.
+ */
 export function whyUnverified(drive: Drive, facts: FactsView): Why | undefined {
   const { isVerified, reports } = drive;
   if (reports.some((report) => report.isVerified && !report.component)) return undefined;

@@ -20,7 +20,7 @@ const hasSameName = (a: Identity, b: Identity): boolean =>
   (b.wwn !== undefined && b.wwn === a.serial?.toLowerCase()) ||
   (!endsWithSerial(a, a.serial) && (endsWithSerial(a, b.serial) || endsWithSerial(a, b.wwn)));
 
-/** A USB adapter can show udev its own serial number, and smartctl that of the drive. */
+/** Behind a USB adapter, udev can report the adapter's serial number while smartctl reports the drive's. */
 function contradicts(known: Identity, report: Identity): boolean {
   const wwn = known.wwn ?? wwnOf(known.serial);
   if (wwn && report.wwn) return wwn !== report.wwn;
@@ -28,7 +28,7 @@ function contradicts(known: Identity, report: Identity): boolean {
   return Boolean(isComparable) && !hasSameSerial(known, report);
 }
 
-/** Only for node_exporter, whose collectors often lack the serial number. */
+/** Only node_exporter's reports are matched by device name, because its collectors often lack the serial number. */
 const hasSameDevice = (known: Identity, report: Identity): boolean =>
   report.source === 'node' &&
   report.presence !== 'replaced' &&
@@ -36,7 +36,7 @@ const hasSameDevice = (known: Identity, report: Identity): boolean =>
   controllerOf(report.device) === controllerOf(known.device ?? '') &&
   !contradicts(known, report);
 
-/** Ceph has the name of the device from the start of the daemon, so the host's name is tried first. */
+/** The host's device name is tried first, because Ceph reports the name that the device had when the daemon started. */
 const hasSameHostDevice = (known: Identity, report: Identity): boolean =>
   known.source !== 'ceph' && hasSameDevice(known, report);
 
@@ -47,7 +47,7 @@ export const isSameDrive = (a: Identity, b: Identity): boolean => hasSameSerial(
 
 /**
  * Groups the reports about the drives of one server. A report only joins a group if neither has another match.
- * @param lists one for each source, that of Ceph first and that of node_exporter last
+ * @param lists one list for each source, with Ceph first and node_exporter last
  */
 export function joinReports<R extends Identity>(lists: Iterable<readonly R[]>): readonly (readonly R[])[] {
   const groups: R[][] = [];

@@ -17,7 +17,8 @@ export function listNodeReports(facts: FactsView): readonly (Report & { readonly
     const isHostSilent =
       !hostDrivesOf(facts, member) && facts.reachability(lxdFacts).some((host) => host.target === member && !host.up);
     for (const drive of node.smartDrives ?? []) {
-      // Such a drive gets its id from LXD or Incus. Under another id, its fault would alert a second time.
+      // LXD or Incus provides the id of such a drive. Under a different id, the drive's fault would alert a second
+      // time.
       if (isHostSilent && drive.device && (!drive.serial || drive.wwn)) continue;
       const isVerified = up && !drive.unread && drive.smart !== undefined;
       reports.push({ source: nodeFacts.source, member, isVerified, ...drive });
@@ -35,7 +36,7 @@ export function isRemoved(group: readonly Report[], member: string, facts: Facts
   return device !== undefined && !isFrozen && (hostDrivesOf(facts, member)?.length ?? 0) > 0;
 }
 
-/** node_exporter's last sample stands until there is a newer one, which can also come from another source. */
+/** Drops node_exporter's last unverified sample once any source has a newer, verified one. */
 export function withoutOutdatedSample<R extends Report>(group: readonly R[]): readonly R[] {
   const newestMs = Math.max(...group.map(({ isVerified, smart }) => (isVerified && smart?.atMs) || 0));
   const isOutdated = ({ isVerified, smart, source }: R) =>

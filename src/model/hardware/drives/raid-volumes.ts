@@ -21,7 +21,10 @@ const raidVolume: Unread = {
   remedy: 'read the BMC by Redfish, unless the Disks page already lists the drives behind the controller',
 };
 
-/** A controller can answer "SMART Health Status: OK" for a volume without asking any drive. Only its "failed" counts. */
+/**
+ * Ignores the SMART data of a RAID volume unless it reports a failure. A controller can answer "SMART Health Status:
+ * OK" for a volume without asking any drive.
+ */
 export function distrustRaidVolume<R extends DriveReport & { readonly isVerified: boolean }>(report: R): R {
   if (!volumeModels.test(report.model ?? '') || report.smart?.hasPassed === false) return report;
   return { ...report, isVerified: false, smart: undefined, unread: { ...report.unread, ...raidVolume } };

@@ -27,7 +27,7 @@ const withoutCollectors: Unread = {
 
 const silentExporter: Unread = { reason: 'node_exporter does not answer', remedy: 'make sure that it runs' };
 
-/** For a drive whose sources have neither its health nor a reason for that. */
+/** Explains the missing health of a drive whose sources give no reason themselves. */
 export function whyUnreported({ device = '', member }: Drive, facts: FactsView): Unread {
   const node = facts.of(nodeFacts).find(({ target }) => target === member);
   if (!node?.up) {

@@ -22,22 +22,22 @@ export interface Reading {
 
 export interface Sensors {
   readonly devices: readonly Device[];
-  /** Only those that turn. An empty header looks the same as a stopped fan. */
+  /** Only the fans that are turning, because an empty fan header looks the same as a stopped fan. */
   readonly fans: readonly Reading[];
   /** The temperatures of all other chips. They may be nonsense. */
   readonly unverified: readonly Reading[];
 }
 
-/** Inputs without a sensor read 0 °C, or the ends of a signed byte. */
+/** Inputs without a sensor read 0 °C, or the minimum or maximum of a signed byte. */
 const isTemperature = ({ value }: Pick<Input, 'value'>): boolean => value > 0 && value < 127;
 
-/** Devices without a limit report 0 °C, or the ends of 16 bits in kelvin. */
+/** Devices without a limit report 0 °C, or the minimum or maximum 16-bit value in kelvin. */
 const isLimit = (celsius = 0): boolean => celsius >= 50 && celsius < 127;
 
 /** Tachometers without a signal can read nearly 0 or up to 65,535 rpm. Only servers with a BMC have faster fans. */
 const isTurning = ({ value }: Pick<Input, 'value'>): boolean => value >= 100 && value <= 12_000;
 
-/** Limits the series of a server. */
+/** Limits the number of metric series per server. */
 const MAX_ENTRIES = 128;
 const MAX_NAME_LENGTH = 60;
 
@@ -92,7 +92,7 @@ const toReadings = ({ driver }: Chip, inputs: readonly Input[]): readonly Readin
 
 /** Numbers the entries that share a name, such as the CPUs of two sockets. */
 function withUniqueNames<T extends { readonly name: string }>(all: readonly T[]): readonly T[] {
-  const entries = all.slice(0, MAX_ENTRIES).map((one) => ({ ...one, name: one.name.slice(0, MAX_NAME_LENGTH) }));
+  const entries = all.slice(0, MAX_ENTRIES).map((entry) => ({ ...entry, name: entry.name.slice(0, MAX_NAME_LENGTH) }));
   return entries.map((entry) => {
     const namesakes = entries.filter(({ name }) => name === entry.name);
     return namesakes.length === 1 ? entry : { ...entry, name: `${entry.name} #${namesakes.indexOf(entry) + 1}` };

@@ -6,7 +6,7 @@ import { type Thing, thingOf } from '../../things.ts';
 import type { Drive } from '../drives/drives.ts';
 import { classifyChips, type Device, type Reading, type Sensors } from './chips.ts';
 
-/** Also while the BMC is silent, so that values and alerts don't switch between two sources. */
+/** Stays true while the BMC doesn't answer, so that values and alerts don't switch between two sources. */
 export const hasBmc = (facts: FactsView, member: string): boolean =>
   facts.reachability(bmcFacts).some(({ target }) => target === member) ||
   facts.of(bmcFacts).some((bmc) => bmc.facts.member === member);
@@ -17,7 +17,7 @@ export const listHostsWithoutBmc = (facts: FactsView): readonly string[] =>
     .map(({ target }) => target)
     .filter((member) => !hasBmc(facts, member) && !isStranger(facts, member));
 
-/** The current readings of those servers. */
+/** The current sensor readings of the servers without a BMC. */
 export const sensorsByMember = oncePerView((facts): ReadonlyMap<string, Sensors> => {
   const byMember = new Map<string, Sensors>();
   for (const member of listHostsWithoutBmc(facts)) {

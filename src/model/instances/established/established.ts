@@ -3,8 +3,9 @@ import type { ProbeResult } from '../../../sources/probes/facts.ts';
 import { timing } from '../../timing.ts';
 
 /*
- * Decides which instances, ports and addresses are expected although nobody has declared them: those that have worked
- * for an hour. A requested stop ends that for the instance, and only suspends it for its ports and addresses.
+ * Decides which instances, ports and addresses are expected to work although nobody has configured them. They become
+ * "established" after working for an hour. A requested stop resets this for the instance, but only suspends it for the
+ * instance's ports and addresses.
  */
 
 export const hasJustPassed = ({ passedAtMs }: Pick<ProbeResult, 'passedAtMs'>, atMs: number): boolean =>
@@ -16,7 +17,7 @@ export const establishedStore = { source: 'rackwatch', target: '', lasted: 'last
 /** What is known about the past of an instance, a port or an address. */
 export interface Entry {
   readonly isEstablished: boolean;
-  /** Since when it works. Undefined if it has not worked since it has failed or was released. */
+  /** When it started working. Undefined if it has not worked since its last failure or reset (`releasedAtMs`). */
   readonly sinceMs: number | undefined;
   readonly scope: string;
   readonly device?: Device | undefined;
@@ -30,7 +31,7 @@ export interface Device {
   readonly settings: string;
 }
 
-/** An edit that breaks a running instance is an outage, so only a change between two runs counts. */
+/** Only a change of settings between two runs counts, because an edit that breaks a running instance is an outage. */
 const isReconfigured = (before: Device | undefined, after: Device | undefined): boolean =>
   before?.instance === after?.instance &&
   before?.startedAt !== after?.startedAt &&
@@ -39,15 +40,15 @@ const isReconfigured = (before: Device | undefined, after: Device | undefined): 
 /** One observation of an instance, a port or an address. */
 export interface Subject {
   readonly name: string;
-  /** A change makes it another thing, such as the uuid of an instance or the network of an address. */
+  /** For example, the UUID of an instance or the network of an address. A new scope discards the subject's history. */
   readonly scope: string | undefined;
   /** Undefined if this observation changes nothing. */
   readonly works: boolean | undefined;
-  /** For how long it has already worked, if the observation itself shows that. */
+  /** How long the subject has already been working, if the observation itself shows that. */
   readonly ageMs: number | undefined;
-  /** Whatever has worked before this time no longer counts. */
+  /** The subject's history is reset at this time, for example by a requested stop. */
   readonly releasedAtMs: number | undefined;
-  /** Only while its instance runs. */
+  /** Only set while the subject's instance is running. */
   readonly device?: Device | undefined;
 }
 
@@ -55,7 +56,7 @@ export const instanceKey = (name: string): string => `instance ${name}`;
 export const portKey = (name: string): string => `port ${name}`;
 export const addressKey = (name: string): string => `address ${name}`;
 
-/** The entry of a thing after an observation. */
+/** Returns the updated entry after an observation. */
 export function advance(known: Entry | undefined, subject: Subject, nowMs: number): Entry | undefined {
   const { device = known?.device } = subject;
   const current = isReconfigured(known?.device, device) ? { ...subject, releasedAtMs: nowMs } : subject;
@@ -66,8 +67,8 @@ export function advance(known: Entry | undefined, subject: Subject, nowMs: numbe
 function advanceAge(known: Entry | undefined, subject: Subject, nowMs: number): Entry | undefined {
   const { ageMs, releasedAtMs = Number.NEGATIVE_INFINITY, scope = known?.scope ?? '', works } = subject;
   const blank = { isEstablished: false, sinceMs: undefined, scope };
-  const isVoid = known && (known.scope !== scope || (known.sinceMs ?? Number.POSITIVE_INFINITY) < releasedAtMs);
-  const entry = isVoid ? blank : known;
+  const isReset = known && (known.scope !== scope || (known.sinceMs ?? Number.POSITIVE_INFINITY) < releasedAtMs);
+  const entry = isReset ? blank : known;
   if (works === undefined || entry?.isEstablished) return entry;
   if (!works) return blank;
   const sinceMs =
@@ -79,6 +80,6 @@ function advanceAge(known: Entry | undefined, subject: Subject, nowMs: number): 
   };
 }
 
-/** False for a thing without an entry, because earlier releases expect all that they have seen. */
+/** False if there is no entry, because earlier releases stored none and expected everything that they had seen. */
 export const isUnproven = (hasSeen: HasSeen, name: string): boolean =>
   hasSeen({ source: establishedStore.source, target: establishedStore.target, kind: establishedStore.unproven, name });

@@ -10,20 +10,20 @@ import { advance, type Entry } from './established.ts';
 
 /** What was learned about the instances while they ran. */
 export interface Past {
-  /** No instance is known yet, so one with `boot.autostart` is not taken for an import. */
+  /** True while no instance is known yet. A stopped instance with `boot.autostart` is then not treated as an import. */
   readonly isFirstLook: boolean;
   entryOf(instance: InstanceFacts): Entry | undefined;
   hasServed(instance: InstanceFacts): boolean;
-  /** The only sign that an earlier release has seen it run. */
+  /** Having had an address is the only sign that an earlier release saw the instance running. */
   hasHadAddress(instance: InstanceFacts): boolean;
-  /** When an earlier read first showed its current stop. */
+  /** When a read first showed the instance's current stop. Undefined if no earlier read has shown it. */
   stoppedSince(instance: InstanceFacts): number | undefined;
   wasUnexplained(instance: InstanceFacts): boolean;
-  /** False if `limits` switches InstanceStopUnexplained off. Its probes must then not alert in its place. */
+  /** False if `limits` disables InstanceStopUnexplained. The instance's probes must not alert instead. */
   readonly reportsUnexplained: boolean;
 }
 
-/** Judges the stopped instances for which rackwatch saw no request: sets `isExpected`, `isDormant` and `stopReason`. */
+/** Decides whether each stopped instance should be running. Sets `isExpected`, `isDormant` and `stopReason`. */
 export function withExpectations(facts: FactsView, past: Past, nowMs: number): FactsView {
   return changeInstances(facts, (instance) => {
     const { lastPowerRunning, requestedStopAtMs: releasedAtMs, state, stopReason, uuid } = instance;
@@ -43,7 +43,10 @@ export function withExpectations(facts: FactsView, past: Past, nowMs: number): F
   });
 }
 
-/** A crash and a requested stop leave the same state. The first read that shows the stop decides whether it is excused. */
+/**
+ * A crash and a requested stop leave the same state. The first read that shows a stop decides whether it is
+ * unexplained, and later reads keep that result.
+ */
 function isUnexplained(instance: InstanceFacts, past: Past, facts: FactsView): boolean {
   const { isStopRequested, lastPowerRunning, neverStarted, startProtected, state, stopReason } = instance;
   if (state !== 'stopped' && !wasStopped(instance)) return false;
@@ -68,7 +71,10 @@ function isEstablishedOrServing(instance: InstanceFacts, past: Run): boolean {
 export const wasExpectedToRun = (instance: InstanceFacts, past: Run): boolean =>
   past.stoppedSince(instance) === undefined && isEstablishedOrServing(instance, past);
 
-/** An evacuation leaves the same power state as an import. */
+/**
+ * Whether a member is not online or is in maintenance. An evacuation leaves instances in the same power state as an
+ * import.
+ */
 export const isAway = (name: string, { maintenance = [], members = [] }: ClusterView): boolean =>
   members.some((member) => member.name === name && member.status !== 'online') ||
   maintenance.some(({ member }) => member === name);

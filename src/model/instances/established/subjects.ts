@@ -25,13 +25,16 @@ type AddressSlot = ReturnType<typeof addressSlots>[number];
 export interface Circumstances extends ProbeInput {
   readonly nowMs: number;
   readonly entries: ReadonlyMap<string, Entry>;
-  /** When a user has last stopped the instance. */
+  /** When a user last stopped the instance. */
   lastStopOf(instance: InstanceFacts): number | undefined;
-  /** When a stop last became too long for its ports and addresses to stay expected. */
+  /** When the instance had last been stopped for so long that its ports and addresses were no longer expected. */
   longStopOf(instance: InstanceFacts): number | undefined;
 }
 
-/** Any stop restarts the hour that a port or an address needs, but only a long one ends what has lasted. */
+/**
+ * Any stop restarts the hour that a port or an address needs to become established. Once it is established, only a long
+ * stop resets it.
+ */
 function releaseOf(name: string, instance: InstanceFacts, { entries, lastStopOf, longStopOf }: Circumstances): number {
   const lastStop = entries.get(name)?.isEstablished ? undefined : lastStopOf(instance);
   return Math.max(longStopOf(instance) ?? Number.NEGATIVE_INFINITY, lastStop ?? Number.NEGATIVE_INFINITY);
@@ -40,12 +43,12 @@ function releaseOf(name: string, instance: InstanceFacts, { entries, lastStopOf,
 const deviceOf = (instance: InstanceFacts, settings: string): Device | undefined =>
   isRunning(instance) ? { instance: instanceName(instance), startedAt: instance.lastUsedAt ?? 0, settings } : undefined;
 
-/** All that works or has an entry. */
+/** Lists the instances, their derived ports, and their addresses that work or have an entry. */
 export function listSubjects(circumstances: Circumstances): readonly Subject[] {
   const subjects: Subject[] = [];
   for (const instance of knownInstances(circumstances.facts) ?? []) {
-    const own = ofInstance(instance, circumstances);
-    subjects.push(own, ...ofAddresses(instance, own, circumstances));
+    const instanceSubject = ofInstance(instance, circumstances);
+    subjects.push(instanceSubject, ...ofAddresses(instance, instanceSubject, circumstances));
   }
   for (const probe of listProbes(circumstances)) if (probe.owner) subjects.push(ofPort(probe, circumstances));
   return subjects;
@@ -56,20 +59,24 @@ function ofInstance(instance: InstanceFacts, { entries, lastStopOf, nowMs }: Cir
   const name = instanceKey(instanceName(instance));
   const releasedAtMs = lastStopOf(instance);
   const common = { name, scope: uuid, releasedAtMs };
-  // A list can be older than the event of a stop.
+  // The instance list can be older than the stop event.
   const startMs = Math.max(1000 * lastUsedAt, releasedAtMs ?? Number.NEGATIVE_INFINITY);
   if (isRunning(instance)) return { ...common, works: true, ageMs: nowMs - startMs };
-  // One that is first seen while it is down gets an entry too, or it would look like an import at the next read.
+  // An instance that is down when first seen also gets an entry. Otherwise it would look like an import at the next
+  // read.
   const isFoundDown = !entries.has(name) && lastPowerRunning && !isDormant;
   return { ...common, works: isFoundDown || undefined, ageMs: 0 };
 }
 
-/** @param own the subject of the instance */
-function ofAddresses(instance: InstanceFacts, own: Subject, circumstances: Circumstances): readonly Subject[] {
+function ofAddresses(
+  instance: InstanceFacts,
+  instanceSubject: Subject,
+  circumstances: Circumstances,
+): readonly Subject[] {
   const { entries } = circumstances;
   const { configUnknown, reportsAddresses, uuid } = instance;
   const isUnread = configUnknown || (isRunning(instance) && !reportsAddresses);
-  const ageMs = entries.has(own.name) ? undefined : own.ageMs;
+  const ageMs = entries.has(instanceSubject.name) ? undefined : instanceSubject.ageMs;
   const subjects: Subject[] = [];
   for (const slot of addressSlots(instance)) {
     const name = addressKey(slot.name);
@@ -92,7 +99,8 @@ function ofPort(probe: PlacedProbe, circumstances: Circumstances): Subject {
   const { entries, nowMs } = circumstances;
   const { failure, hasAnswered, instances } = probe;
   const name = portKey(answeredPortName(probe));
-  // The backends of a load balancer can be stopped one after the other. While a stop is a fault, its port is one too.
+  // A load balancer's backends can be stopped one at a time, so its port is only reset once all of them are idle. If a
+  // stop is a fault, the port stays expected.
   const isReleased =
     instances.length > 0 && (instances.every(isIdle) || (instances.length === 1 && instances.every(isRunning)));
   const releases = instances.map((instance) => releaseOf(name, instance, circumstances));
@@ -111,7 +119,9 @@ function deviceOfPort({ instances: [instance, other], port, publication }: Place
   return deviceOf(instance, [instance.uuid, networks, targets].join());
 }
 
-/** Returns a test for the entries without a subject. It is true if their things still exist, or may. */
+/**
+ * Returns a test for entries that have no subject. The test is true if the instance, port or address may still exist.
+ */
 export function mayExist(facts: FactsView): (key: string) => boolean {
   const knowsInstances = completeList(facts, lxdFacts, 'instances') !== undefined;
   const knowsPorts = knowsPublications(facts) && completeList(facts, probesFacts, 'results') !== undefined;
@@ -126,11 +136,15 @@ export function mayExist(facts: FactsView): (key: string) => boolean {
   };
 }
 
-/** The running instances to which a probe or a published address leads, unless their ports are closed and may be. */
+/**
+ * The running instances behind a probe or a published address. A port that is closed and need not answer doesn't count.
+ */
 export function listServing(input: ProbeInput & { readonly nowMs: number }): ReadonlySet<InstanceFacts> {
   const probes = listProbes(input);
   const probed = new Set(probes.flatMap(({ instances }) => instances));
-  const published = listPublications(input.facts).flatMap(({ mappings }) => mappings.flatMap((one) => one.instances));
+  const published = listPublications(input.facts).flatMap(({ mappings }) =>
+    mappings.flatMap((mapping) => mapping.instances),
+  );
   const serving = new Set(published.filter((instance) => !probed.has(instance)));
   for (const probe of probes)
     for (const instance of probe.instances)
@@ -138,7 +152,7 @@ export function listServing(input: ProbeInput & { readonly nowMs: number }): Rea
   return new Set([...serving].filter(isRunning));
 }
 
-/** Without a route or an answer, the probe shows nothing about the port. */
+/** A missing route or a connection timeout doesn't prove that the port is closed. */
 const isClosed = (probe: PlacedProbe, nowMs: number): boolean =>
   probe.failure !== undefined &&
   (probe.failure.isRefused || probe.failure.step !== 'connect') &&

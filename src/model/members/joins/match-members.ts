@@ -24,7 +24,7 @@ export function matchMembers(facts: FactsView, earlier: MemberNames): MemberName
   ]);
 }
 
-/** The value that all have, if there is exactly one. */
+/** The common value if all defined values are equal, and otherwise undefined. */
 function unanimous(values: readonly (string | undefined)[]): string | undefined {
   const [first, ...others] = new Set(values.filter((value) => value !== undefined));
   return others.length === 0 ? first : undefined;
@@ -53,7 +53,7 @@ function matchChassis(facts: FactsView, earlier: Names | undefined): Names {
   const claims = all.map((row) => ({ ...row, claim: isSettled(row) ? row.member : findMemberOfChassis(facts, row) }));
   const matches = claims.flatMap((row) => {
     if (isSettled(row)) return [];
-    // An old chassis of a host has its name, but maybe no other trace.
+    // A host's old chassis has the same host name, but may have nothing else that identifies the member.
     const namesakes = claims.filter(({ hostname }) => hostname && hostname === row.hostname);
     const member = row.claim ?? unanimous(namesakes.map(({ claim }) => claim));
     const isContested = claims.some(({ claim, hostname }) => claim === member && hostname !== row.hostname);
@@ -101,7 +101,9 @@ function matchCephHosts(facts: FactsView, earlier: Names | undefined): Names {
   return new Map(matches);
 }
 
-/** An instance with other addresses only has the same name as a host outside of the cluster. */
+/**
+ * Ignores an instance whose addresses don't match, because it merely shares its name with a host outside the cluster.
+ */
 function memberByInstance(facts: FactsView, name: string, addresses: readonly string[]): string | undefined {
   const { instance } = createLocator(facts, {})({ name, address: addresses[0] });
   const known = instance?.nics.flatMap((nic) => nic.addresses) ?? [];

@@ -26,7 +26,7 @@ export function isMisplaced(facts: FactsView, port: PortFacts): boolean | undefi
   // A member can be renamed to the host name of another one, but it keeps its addresses.
   const chassis = knownList(facts, ovnFacts, 'chassis')?.find((row) => row.chassis === port.chassis);
   if (memberByAddress(facts, chassis?.encapAddresses ?? []) === instance.member) return false;
-  // A restored backup has the UUID of its original.
+  // A restored backup has the same UUID as the original instance.
   return !instancesByMember(facts)
     .get(member)
     ?.some((other) => other.uuid === instanceUuid && isRunning(other));

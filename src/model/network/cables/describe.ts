@@ -22,7 +22,7 @@ export function describeLostCables(facts: FactsView, link: LinkFacts): readonly 
   const farEnds = peer ? linksAndBonds(facts).filter((end) => end.member === peer && peerOf(end) === member) : [];
   const farPorts = farEnds.flatMap(downPortsOf).join(' or ');
   return downPortsOf(link).map((device) => {
-    const cable = findCables(facts).find((one) => one.member === member && one.device === device);
+    const cable = findCables(facts).find((candidate) => candidate.member === member && candidate.device === device);
     if (cable) return describeCable(cable);
     return peer
       ? `from ${device} of ${member} to ${farPorts && `${farPorts} of `}${peer}`

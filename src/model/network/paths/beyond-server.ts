@@ -46,11 +46,11 @@ export function linkSteps(
   const step = { kind: 'uplink', name: device, keys: [member], things } as const;
   const working = ports.filter((port) => port.up !== false).length;
   const status = ports.length > 1 ? `${working} of ${ports.length} links` : 'up';
-  const own: Step =
+  const linkStep: Step =
     up === undefined
       ? { ...step, state: 'unknown', status: 'carrier not verified' }
       : { ...step, state: !up ? 'down' : working < ports.length ? 'degraded' : 'up', status: up ? status : 'no link' };
-  return [own, ...switchSteps(facts, member, [device, ...lowerDevices, ...ports.map((port) => port.device)])];
+  return [linkStep, ...switchSteps(facts, member, [device, ...lowerDevices, ...ports.map((port) => port.device)])];
 }
 
 function switchSteps(facts: FactsView, member: string, devices: readonly string[]): readonly Step[] {
@@ -72,7 +72,7 @@ function switchSteps(facts: FactsView, member: string, devices: readonly string[
 /** The routes that LXD or Incus announces, without the settings of the insight. */
 export const defaultPlan = oncePerView((facts) => planRoutes(facts, { ignore: [], expect: [], origins: ['network'] }));
 
-/** Unlike `auditRouters`, this does not change which prefixes the next cycles read. */
+/** Unlike `auditRouters`, this does not change which prefixes the routers are asked for in later cycles. */
 const auditNetworks = oncePerView((facts) => {
   const plan = defaultPlan(facts);
   return facts
@@ -84,7 +84,7 @@ const auditNetworks = oncePerView((facts) => {
 
 /**
  * The return route of a network on the routers, and their providers. Empty without routers.
- * @param network undefined if only OVN knows it
+ * @param network undefined if OVN has the network, but LXD's name for it is unknown
  */
 export function routingSteps(facts: FactsView, network: NetworkFacts | undefined, faults: PathFaults): readonly Step[] {
   if (facts.reachability(frrFacts).length === 0) return [];
@@ -101,7 +101,7 @@ export function routingSteps(facts: FactsView, network: NetworkFacts | undefined
   return steps.filter((step) => step !== undefined);
 }
 
-/** The addresses that the routers see of a network, or all addresses if they are not known. */
+/** The source addresses with which a network's traffic reaches the routers, or all addresses if they are unknown. */
 function sourcesOf(network: NetworkFacts | undefined): readonly string[] {
   const families = network ? [network.ipv4, network.ipv6] : [];
   const sources = families

@@ -10,7 +10,7 @@ import { defaultPlan, providerStep } from './beyond-server.ts';
 import { type PathFaults, pathToServer, type Step, type StepKind, stateOfUnits, toPath, withFaults } from './path.ts';
 import { pathsToInternet } from './to-internet.ts';
 
-/** The probe leads to no instance, so it leaves the cluster through the routers and their providers. */
+/** Whether the probe leads to nothing in the cluster, so that it leaves through the routers and their providers. */
 export const isOutside = ({ instances, publication }: PlacedProbe): boolean => !publication && instances.length === 0;
 
 /** RFC 1918, RFC 6598 and RFC 4193, and loopback. */
@@ -37,7 +37,9 @@ function announcedPrefixOf(facts: FactsView, address: string): string | undefine
   return matching.find(({ prefix }) => matching.every((other) => contains(other.prefix, prefix)))?.prefix.text;
 }
 
-/** The way of a probe through the routers to its address. Empty if no monitored router is on it. */
+/**
+ * The steps from the providers through the routers to a probe's address. Empty if no monitored router is on that path.
+ */
 export function stepsToAddress(facts: FactsView, probe: PlacedProbe, faults: PathFaults): readonly Step[] {
   const { address } = probe;
   if (address === undefined || facts.reachability(frrFacts).length === 0) return [];
@@ -53,7 +55,7 @@ export function stepsToAddress(facts: FactsView, probe: PlacedProbe, faults: Pat
   return toPath(address, known, faults).steps;
 }
 
-/** Only has the sessions whose loss can concern the probe. */
+/** The provider step, with `things` limited to the lost sessions that can affect the probe. */
 function providersOfProbe(facts: FactsView, probe: PlacedProbe, faults: PathFaults): Step | undefined {
   const step = providerStep(facts, faults.cutting('providers', probe.address) ?? findWithdrawal(probe, faults));
   if (!step?.things?.length) return step;
@@ -61,7 +63,9 @@ function providersOfProbe(facts: FactsView, probe: PlacedProbe, faults: PathFaul
   return { ...step, things: listLostSessions(sessions).map(({ thing }) => thing) };
 }
 
-/** Answers from outside return to an own prefix, and it is not known to which one. */
+/**
+ * Replies from outside return to one of the cluster's prefixes. Which one is unknown, so any withdrawn prefix counts.
+ */
 function findWithdrawal(probe: PlacedProbe, faults: PathFaults) {
   if (!isOutside(probe)) return undefined;
   return faults.routes
@@ -105,7 +109,10 @@ function sessionStep(facts: FactsView, prefix: string): Step | undefined {
 
 const prefixOf = ({ keys, kind }: Thing): string => keys[kind === 'route' ? 1 : 0] ?? '';
 
-/** @param announced undefined if the cluster announces none. A wrong route can still take the traffic. */
+/**
+ * @param announced undefined if the cluster announces no prefix for the address. A wrong route can still attract the
+ * traffic.
+ */
 function routeStep(facts: FactsView, address: string, announced: string | undefined, faults: PathFaults) {
   const needs = faults.routes.filter((thing) => contains(parsePrefix(prefixOf(thing)), parsePrefix(address)));
   const name = announced ?? needs.map(prefixOf)[0];
@@ -128,7 +135,7 @@ export function nicOfProbe({ address = '', publication }: PlacedProbe, { nics }:
   if (publication?.listener) return nics.find(({ network }) => network === publication.listener?.network.name);
   if (publication?.kind === 'proxy device') return publication.isProxied || nics.length > 1 ? undefined : nics[0];
   const holder = nics.find(({ addresses, externalRoutes }) =>
-    [...addresses, ...externalRoutes].some((own) => contains(parsePrefix(own), parsePrefix(address))),
+    [...addresses, ...externalRoutes].some((prefix) => contains(parsePrefix(prefix), parsePrefix(address))),
   );
   // The instance may have lost the probed address.
   return holder ?? nics.find((nic) => !hasFamily(nic, familyOf(address)));
@@ -137,7 +144,9 @@ export function nicOfProbe({ address = '', publication }: PlacedProbe, { nics }:
 /** These steps of an instance are about its subnet, and not about the address of a probe. */
 const stepsOfSubnet: readonly StepKind[] = ['route', 'routers', 'providers'];
 
-/** The way of a probe from the routers to one of its instances, which is that of the instance to them, reversed. */
+/**
+ * The steps from the routers to one of a probe's instances. They are the instance's path to the routers, in reverse.
+ */
 export function stepsToInstance(
   facts: FactsView,
   probe: PlacedProbe,

@@ -26,18 +26,18 @@ export type StepKind =
   | 'monitors'
   | 'osds';
 
-/** One link of the chain from an instance to the internet or to its disks. */
+/** One step on the path from an instance to the internet or to its disks. */
 export interface Step {
   readonly kind: StepKind;
   readonly name: string;
   readonly state: StepState;
   /** A few words: `2 of 2 links`. */
   readonly status: string;
-  /** The names of the thing that has a page, such as project and network. */
+  /** Identifies the step's page in the web UI, for example by project and network. */
   readonly keys?: readonly string[];
-  /** The things whose findings report it if its facts show it as down. */
+  /** If the facts show the step as down, a finding about one of these things confirms that. */
   readonly things?: readonly Thing[];
-  /** Further things of the step. Their faults do not cut it, but can explain a probe that fails. */
+  /** Other things that the step depends on. Their faults don't mark it as down, but can explain a failing probe. */
   readonly needs?: readonly Thing[];
   /** The finding about this step. In a path, each step that is down has one. */
   readonly fault?: PathFault;
@@ -61,16 +61,21 @@ export interface PathFault {
 /** Steps that many paths share, and that a fault of another thing can cut. */
 export type SharedStep = 'ports' | 'gateway' | 'routers' | 'providers' | 'monitors' | 'cephPool' | 'filesystem';
 
-/** Stands for a Ceph pool whose name is not known, such as that behind CephFS. */
+/** Placeholder for a Ceph pool whose name is unknown, such as the pool behind CephFS. */
 export const UNKNOWN_POOL = '';
 
-/** The findings, which the model does not know itself. Each function returns the worst one. */
+/**
+ * Gives access to the findings, which the model does not know itself. Each function returns the worst matching finding.
+ */
 export interface PathFaults {
   about(
     kind: 'nic' | 'network' | 'gateway' | 'prefix' | 'pool' | 'cephpool',
     ...keys: readonly string[]
   ): PathFault | undefined;
-  /** A fault that declares this step in `cuts`. @param scope is compared with its `cutsOnly` */
+  /**
+   * A fault that declares this step in `cuts`.
+   * @param scope is compared with the fault's `cutsOnly`
+   */
   cutting(step: SharedStep, scope?: string): PathFault | undefined;
   /** A confirmed fault of one of the things of a step. */
   ofStep(step: Step): PathFault | undefined;
@@ -78,7 +83,9 @@ export interface PathFaults {
   readonly routes: readonly Thing[];
 }
 
-/** Only checks decide what is a fault, so a step that is down cuts no path without a confirmed finding. */
+/**
+ * Only checks decide what is a fault, so a step that is down becomes `unknown` unless a confirmed finding reports it.
+ */
 export function toPath(name: string, steps: readonly Step[], faults: PathFaults): Path {
   const confirm = (step: Step): Step => {
     if (step.state !== 'down' || step.fault) return step;
@@ -112,7 +119,7 @@ export function withFaults(step: Step, ...faults: readonly (PathFault | undefine
   };
 }
 
-/** The state of a group of which one unit suffices. */
+/** The state of a group that needs only one working unit. */
 export const stateOfUnits = (working: number, expected: number): StepState =>
   working === 0 ? 'down' : working < expected ? 'degraded' : 'up';
 

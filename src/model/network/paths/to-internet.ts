@@ -65,7 +65,7 @@ function unmanagedSteps(
     : [{ kind: 'uplink', name: parent ?? 'host', state: 'unknown', status: 'not read' }];
 }
 
-/** @param member where the traffic enters the network, if it is that of one instance */
+/** @param member the member on which the traffic enters the network. Empty unless the path is for a single instance. */
 export const stepsOfNetwork = (
   facts: FactsView,
   network: NetworkFacts,
@@ -78,7 +78,7 @@ export const stepsOfNetwork = (
 
 function networkSteps(facts: FactsView, network: NetworkFacts, faults: PathFaults, member: string): readonly Step[] {
   const { kind, name, project, up } = network;
-  const own: Step = {
+  const networkStep: Step = {
     kind: 'network',
     name: `${project}/${name}`,
     keys: [project, name],
@@ -86,7 +86,11 @@ function networkSteps(facts: FactsView, network: NetworkFacts, faults: PathFault
     state: up === false ? 'down' : 'up',
     status: up === false ? 'unavailable' : kind,
   };
-  const first = withFaults(own, faults.about('network', project, name), faults.about('network', project, name, member));
+  const first = withFaults(
+    networkStep,
+    faults.about('network', project, name),
+    faults.about('network', project, name, member),
+  );
   if (kind === 'ovn') return [first, ...ovnSteps(facts, network, faults, member)];
   const parent = currentUplinks(facts).find((link) => link.member === member && link.network === name);
   if (parent) return [first, ...linkSteps(facts, parent)];
@@ -102,7 +106,7 @@ function ovnSteps(facts: FactsView, network: NetworkFacts, faults: PathFaults, m
   return [unread, ...routingSteps(facts, network, faults)];
 }
 
-/** @param network undefined if only OVN knows it */
+/** @param network undefined if OVN has the network, but LXD's name for it is unknown */
 export function stepsOfGateway(
   facts: FactsView,
   gateway: GatewayFacts,
@@ -121,7 +125,7 @@ export function stepsOfGateway(
   const needs = [thingOf('gateway', gateway.network), ...ovnThingsOf(host), ...(server.needs ?? [])];
   const active: Step = { ...server, kind: 'gateway', needs, ...(server.state === 'up' && { status: 'active' }) };
   const outside = uplinkSteps(facts, gateway.network, host);
-  // A finding about the gateway also reports a cut further out, which has a step of its own.
+  // A finding about the gateway can also be caused by a later step. If one is down, only that step shows the outage.
   const isCutOutside = [...outside, ...routing].some(({ state }) => state === 'down');
   return [
     ...(member === '' || member === host ? [] : [tunnelStep(facts, member, host)]),

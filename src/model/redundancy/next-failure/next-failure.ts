@@ -42,7 +42,7 @@ export interface MemberLoss {
   /** Capacity that would remain after the loss. Negative for a shortage. */
   readonly margin_bytes: number | null;
   readonly margin_ratio: number | null;
-  /** Only set if servers are lacking, and not space: the number that the copies need. */
+  /** The number of servers that the copies need. Only set if the shortage is one of servers rather than space. */
   readonly servers_needed?: number;
 }
 

@@ -23,7 +23,7 @@ const ovnBalancers: ServiceKind = {
   isMobile: true,
 };
 
-/** Each backend needs a load balancer that reaches a server, and a server. */
+/** Each backend needs at least one working server, and at least one load balancer that reaches a server. */
 export function listHaproxyServices(survey: Survey): readonly Service[] {
   const groups = groupBy(backendsOf(survey.facts), (backend) => identifyService(survey, backend));
   return [...groups.values()].flatMap((backends) => {
@@ -40,8 +40,8 @@ export function listHaproxyServices(survey: Survey): readonly Service[] {
 }
 
 /**
- * Backends of the same name without a common server are still one service if their load balancers share an anycast
- * address, or if their servers are no instances, such as a local cache on each load balancer.
+ * Backends with the same name but no common server are still one service if their load balancers share an anycast
+ * address, or if their servers are not instances, such as a local cache on each load balancer.
  */
 function identifyService({ locate }: Survey, backend: Backend): string {
   const nics = backend.balancers.flatMap((program) => locate(program).instance?.nics ?? []);
@@ -82,8 +82,12 @@ const toService = ({ locate }: Survey, backend: Backend): Service => ({
 /** Load balancers with health checks. OVN does not know the state of other backends. */
 export function listOvnBalancers({ facts }: Survey): readonly Service[] {
   const keyOf = ({ backend, network }: { backend: string; network: string }) => `${network} ${backend}`;
-  const uuids = new Map(currentList(facts, ovnFacts, 'backends').map((one) => [keyOf(one), one.instanceUuid]));
-  const failed = new Set(currentList(facts, ovnFacts, 'failedBackends').map((one) => `${keyOf(one)} ${one.protocol}`));
+  const uuids = new Map(
+    currentList(facts, ovnFacts, 'backends').map((backend) => [keyOf(backend), backend.instanceUuid]),
+  );
+  const failed = new Set(
+    currentList(facts, ovnFacts, 'failedBackends').map((backend) => `${keyOf(backend)} ${backend.protocol}`),
+  );
   return currentList(facts, ovnFacts, 'virtualServices').map(({ backends, network, protocol, vip }) => ({
     of: ovnBalancers,
     subject: { title: `${vip} of ${networkTitle(facts, network)}`, thing: thingOf('balanced', network, vip, protocol) },

@@ -80,7 +80,7 @@ export const listCephDaemons = (survey: Survey): readonly Service[] =>
       return { name: thing.id, thing, works, host: locateDaemon(survey, { member, address: addresses.get(member) }) };
     };
     const services = [toQuorum(ceph, toUnit), toManagers(ceph, toUnit), ...listFilesystems(ceph, toUnit)];
-    // Only current data prove a condition.
+    // Without a `subject`, a service is not a preflight condition. Stale data must not be used to approve a reboot.
     return up && isFresh(ceph) ? services : services.map(({ subject: _, ...service }) => service);
   });
 
@@ -113,7 +113,7 @@ function toQuorum(ceph: Ceph, toUnit: ToUnit): Service {
   };
 }
 
-/** Ceph does not list a manager or an MDS that is down, so it can have been on any server. */
+/** Ceph does not list a manager or an MDS that is down, so the failure of any server can explain its absence. */
 const causesOfUnlisted = (kind: 'manager' | 'mds') => [thingOf('server'), thingOf('missing', 'ceph', 'cluster', kind)];
 
 /**
@@ -142,8 +142,8 @@ function toManagers(ceph: Ceph, toUnit: ToUnit): Service {
 }
 
 /**
- * A standby can take over any rank of any file system, but only one. It is only expected if one exists or Ceph requires
- * one (`standby_count_wanted`), because a single MDS can be intentional.
+ * A standby MDS can take over any one rank of any file system. A standby is only expected if one exists or Ceph
+ * requires one (`standby_count_wanted`), because a single MDS can be intentional.
  */
 function listFilesystems(ceph: Ceph, toUnit: ToUnit): readonly Service[] {
   const { filesystems: names = [], health, mdss = [], rankCounts } = ceph;
@@ -160,7 +160,7 @@ function listFilesystems(ceph: Ceph, toUnit: ToUnit): readonly Service[] {
     const daemons = mdss.filter(({ filesystem, rank }) =>
       filesystem === undefined ? rank === undefined : served.includes(filesystem),
     );
-    const minimum = served.reduce((sum, one) => sum + ranksOf(one), 0);
+    const minimum = served.reduce((sum, filesystem) => sum + ranksOf(filesystem), 0);
     return {
       of: filesystems,
       name,

@@ -48,7 +48,7 @@ function listOfGroup({ facts, locate, nowMs }: Survey, group: string, all: reado
   ];
 }
 
-/** unbound and NSD by project, unless the source `dns` tests servers of their role. */
+/** unbound and NSD by project, unless the `dns` source already tests servers with the same role. */
 function listPrograms({ facts, locate }: Survey, tested: readonly DnsServerFacts[]): readonly Service[] {
   const programs = [
     { title: 'unbound', role: 'resolver', targets: facts.of(unboundFacts) },

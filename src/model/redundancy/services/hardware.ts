@@ -91,7 +91,10 @@ function listFans(
   return [{ of: { component: 'fan' }, units, minimum, needs: [thingOf('fan', owner)] }];
 }
 
-/** The same for the sensors of one fan: its speed, duty cycle and state, and each of its two rotors (`Fan1A RPM`). */
+/**
+ * Returns the same key for all sensors of one fan: its speed, duty cycle and state, and each of its two rotors (`Fan1A
+ * RPM`).
+ */
 const physicalFanOf = (sensor: string): string =>
   sensor
     .toLowerCase()

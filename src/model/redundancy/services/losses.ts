@@ -35,6 +35,6 @@ const listServers = ({ copies, units }: Service): readonly string[] =>
 
 /** Whether the service would need the member even if everything worked. */
 function isEssential(member: string, { copies, minimum = 1, of, units, expected = units.length }: Service): boolean {
-  const own = units.filter(({ host }) => serverOf(host) === member);
-  return !of.isMobile && (copies ? copies.remainingByDesign(own) : expected - own.length) < minimum;
+  const memberUnits = units.filter(({ host }) => serverOf(host) === member);
+  return !of.isMobile && (copies ? copies.remainingByDesign(memberUnits) : expected - memberUnits.length) < minimum;
 }

@@ -17,8 +17,8 @@ const toUnit = (link: LinkFacts): Unit => ({
 });
 
 /**
- * The ports (legs) of each bond, and the links of each member with the role `mesh`, which connect two members directly.
- * One of those is sufficient, because traffic can be routed through another member.
+ * The ports (legs) of each bond, and each member's links with the `mesh` role, which connect two members directly. One
+ * mesh link is sufficient, because traffic can be routed through another member.
  */
 export const listBondsAndMeshes = ({ facts }: Survey): readonly Service[] => [
   ...linksAndBonds(facts).flatMap((link): Service[] => {
@@ -48,7 +48,7 @@ const linkRoles: ServiceKind = {
 export const listLinkRoles = ({ facts }: Survey): readonly Service[] =>
   [...groupBy(currentLinks(facts), ({ role }) => role)]
     .filter(([role, links]) => role !== 'mesh' && new Set(links.map(({ member }) => member)).size > 1)
-    // Without any carrier, the sessions and gateways on these links are the only evidence.
+    // If a carrier state is unknown, preflight has to rely on the sessions and gateways that use these links.
     .filter(([, links]) => links.every(({ up }) => up !== undefined))
     .map(([role, links]) => ({
       of: linkRoles,
@@ -89,7 +89,7 @@ export function listClusterDatabase({ facts }: Survey): readonly Service[] {
     host: hostOfMember(name),
     works: answers === (status === 'offline') ? undefined : answers,
   });
-  const successor = eligible.find((one) => one.status === 'online' && one.answers && !isVoter(one));
+  const successor = eligible.find((member) => member.status === 'online' && member.answers && !isVoter(member));
   const service: Service = {
     of: clusterDatabase,
     subject: { title: 'the cluster database', thing: thingOf('database', 'cluster') },

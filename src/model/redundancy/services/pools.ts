@@ -16,7 +16,7 @@ import type { OsdUnit } from './ceph.ts';
 import { countLeft } from './remainder.ts';
 import type { Service, ServiceKind, Shortfall, Survey } from './service.ts';
 export interface PoolService extends Service<OsdUnit> {
-  /** Its layout as a reboot finds it. */
+  /** The pool with the layout that Ceph reports, without overrides from the configuration. Used to judge reboots. */
   readonly pool: CephPoolFacts;
   /**
    * Whether copies are missing on OSDs that are up. Ceph only reports the number of such placement groups, so any of
@@ -51,7 +51,7 @@ export const listPools = ({ facts }: Survey, osds: readonly OsdUnit[]): readonly
     .of(cephFacts)
     .flatMap(({ facts: ceph }) => (isFresh(ceph) ? (ceph.pools ?? []) : []).map((pool) => withKnownLayout(pool, osds)));
 
-/** The configuration can override what Ceph reports, but that is no proof for a reboot. */
+/** The configuration can override the layout that Ceph reports, but reboots are only judged by the reported layout. */
 function withKnownLayout(configured: CephPoolFacts, osds: readonly OsdUnit[]): PoolService {
   const assumed = rawCopiesOf(configured);
   const known = toService({ ...configured, ...configured.knownLayout }, osds, assumed);
@@ -103,7 +103,8 @@ function groupOsds(units: readonly OsdUnit[], domain = 'host'): readonly (readon
 }
 
 /**
- * For a pool of an unknown class: of the classes with enough hosts for all copies, that with the fewest working ones.
+ * For a pool with an unknown device class, returns the groups of the class that has the fewest working hosts. Only
+ * considers classes with enough hosts for all copies.
  */
 function groupsOfWeakestClass(pool: CephPoolFacts, size: number, units: readonly OsdUnit[]) {
   if (!isClassUnknown(pool)) return undefined;
@@ -115,7 +116,8 @@ function groupsOfWeakestClass(pool: CephPoolFacts, size: number, units: readonly
 }
 
 /**
- * An unknown failure domain is `host` at best, and `osd` at worst. A server takes no more copies along in a larger one.
+ * An unknown failure domain is assumed to be `host` at best and `osd` at worst. Larger domains can be ignored, because
+ * the loss of a server never affects more copies there.
  */
 function countCopies(pool: CephPoolFacts, size: number, units: readonly OsdUnit[]) {
   const { copiesPerDomain = 1, failureDomain } = pool;
@@ -123,7 +125,7 @@ function countCopies(pool: CephPoolFacts, size: number, units: readonly OsdUnit[
     // One machine can have several CRUSH buckets of the type `host`.
     const copiesOn = (osds: readonly OsdUnit[]) =>
       new Set(osds.map(({ osd }) => osd.place?.get(domain) ?? failureDomainOf(osd, domain))).size * copiesPerDomain;
-    // Fewer than `size` if too few failure domains are in.
+    // `placed` is less than `size` if too few failure domains have OSDs that are marked in.
     return { copiesOn, placed: Math.min(size, ...possibleOsds(pool, units).map((osds) => copiesOn(withData(osds)))) };
   };
   const best = placeIn(failureDomain ?? 'host');
@@ -138,7 +140,8 @@ function countCopies(pool: CephPoolFacts, size: number, units: readonly OsdUnit[
     const complete = placed - (isRecovering(down) ? 1 : 0);
     if (how === 'fails') {
       const gone = [...stopped, ...withData(lost)];
-      // A rule that ignores both hosts and classes is too unusual to withhold the metrics for.
+      // A CRUSH rule that ignores both hosts and device classes is very unusual. Assuming one would suppress the
+      // metrics.
       const sets = failureDomain === undefined && isClassUnknown(pool) ? byClass(gone) : [gone];
       return Math.max(0, complete - Math.max(best.copiesOn(gone), ...sets.map(copiesOn)));
     }
@@ -157,7 +160,10 @@ function possibleOsds(pool: CephPoolFacts, units: readonly OsdUnit[]): readonly 
   return isClassUnknown(pool) && countDegraded(pool) > 0 ? byClass(units) : [units];
 }
 
-/** The copies that all data keeps if these OSDs stop now. Undefined unless it is certain that all pools go on. */
+/**
+ * The number of copies that all data would keep if these OSDs stopped now. Undefined unless all their pools would
+ * certainly stay available.
+ */
 export function copiesWithout(services: readonly PoolService[], osds: readonly string[]): number | undefined {
   const left = services.flatMap((service) => {
     const { pool, units } = service;

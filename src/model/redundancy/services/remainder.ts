@@ -3,8 +3,9 @@ import type { Host } from '../survival/hosts.ts';
 import { serverOf } from '../survival/hosts.ts';
 import type { Service, Shortfall, Unit } from './service.ts';
 /**
- * A member that goes away. A reboot differs from a failure in two ways. It is prepared: instances move, and roles are
- * handed over. And it can wait, so it needs proof: no unit counts that is unproven, or whose host may be down.
+ * The failure or reboot of a member. A reboot differs from a failure in two ways. First, it is prepared: instances
+ * move, and roles are handed over. Second, it can be postponed, so it requires proof: a unit doesn't count if it is
+ * unproven or its host may be down.
  */
 export type Departure =
   | { readonly how: 'fails'; readonly member: string }
@@ -19,9 +20,9 @@ export type Departure =
 export interface Remainder<U extends Unit = Unit> {
   readonly service: Service<U>;
   readonly minimum: number;
-  /** If all that is unknown turns out well. Below `minimum`, an outage is certain. */
+  /** Assumes the best about everything that is unknown. If this is below `minimum`, an outage is certain. */
   readonly atBest: number;
-  /** Only this number may be promised. */
+  /** Assumes the worst about everything that is unknown. Only this number is guaranteed. */
   readonly atWorst: number;
   /** `atWorst` while the moving units are away. */
   readonly whileMoving: number;
@@ -35,20 +36,23 @@ export interface Remainder<U extends Unit = Unit> {
 export const countLeft = <U extends Unit>({ copies, units }: Service<U>, shortfall: Shortfall<U>): number =>
   copies ? copies.remaining(shortfall) : units.length - shortfall.down.length - shortfall.lost.length;
 
-/** Whether the units that work are enough, whatever the service itself shows. */
+/** Whether enough units work. Ignores `isServing`. */
 export function hasEnoughLeft<U extends Unit>(service: Service<U>): boolean {
   const { atBest, minimum } = remainsWithout(service, { how: 'fails', member: '' });
   return atBest >= minimum;
 }
 
-/** What remains of a service without a member. Only visits the units on that member, and those in doubt. */
+/**
+ * Computes what remains of a service without a member. For speed, only visits that member's units and the uncertain
+ * ones.
+ */
 export function remainsWithout<U extends Unit>(listed: Service<U>, departure: Departure): Remainder<U> {
   const { how, member } = departure;
   const service = (how === 'reboots' && listed.beforeReboot?.(member)) || listed;
-  const { byServer, down, ownHosts, unlocated, unread } = censusOf(service, departure);
-  const own = byServer.get(member) ?? [];
-  const stopping = how === 'fails' ? own : own.filter(({ host }) => !departure.moves(host));
-  const moving = own.filter((unit) => !stopping.includes(unit) && !unread.includes(unit));
+  const { byServer, down, ownHosts, unlocated, unread } = cachedClassification(service, departure);
+  const memberUnits = byServer.get(member) ?? [];
+  const stopping = how === 'fails' ? memberUnits : memberUnits.filter(({ host }) => !departure.moves(host));
+  const moving = memberUnits.filter((unit) => !stopping.includes(unit) && !unread.includes(unit));
   const isKnownHost = service.of.hasOnePerHost && ownHosts.has(member);
   const candidates = isKnownHost ? unlocated.filter(([unit]) => service.copies && unit?.host.name === '') : unlocated;
   const stillUnread = unread.filter((unit) => !stopping.includes(unit));
@@ -63,8 +67,11 @@ export function remainsWithout<U extends Unit>(listed: Service<U>, departure: De
   return { service, minimum, atBest: count(false, []), atWorst, whileMoving, down, stopping, moving, uncertain };
 }
 
-/** What is the same for the departure of any member, as long as `mayBeDown` is the same function. */
-interface Census<U extends Unit> {
+/**
+ * The classification of a service's units. It is the same for all members, so it is cached for each `mayBeDown`
+ * function.
+ */
+interface Classification<U extends Unit> {
   readonly down: readonly U[];
   /** The units that are not down. */
   readonly byServer: ReadonlyMap<string | undefined, readonly U[]>;
@@ -72,20 +79,20 @@ interface Census<U extends Unit> {
   readonly ownHosts: ReadonlySet<string | undefined>;
   /** Working units of unknown location. Any one of these groups may be on the member. */
   readonly unlocated: readonly (readonly U[])[];
-  /** Their state is unknown. */
+  /** Units that are not down, but whose state is unknown or unproven. Only filled for a reboot. */
   readonly unread: readonly U[];
 }
 
-const censuses = new WeakMap<object, Map<unknown, unknown>>();
+const classifications = new WeakMap<object, Map<unknown, unknown>>();
 
-function censusOf<U extends Unit>(service: Service<U>, departure: Departure): Census<U> {
+function cachedClassification<U extends Unit>(service: Service<U>, departure: Departure): Classification<U> {
   const key = departure.how === 'reboots' && departure.mayBeDown;
-  const known = censuses.get(service) ?? new Map();
-  if (!known.has(key)) censuses.set(service, known.set(key, takeCensus(service, departure)));
-  return known.get(key) as Census<U>;
+  const known = classifications.get(service) ?? new Map();
+  if (!known.has(key)) classifications.set(service, known.set(key, classifyUnits(service, departure)));
+  return known.get(key) as Classification<U>;
 }
 
-function takeCensus<U extends Unit>({ copies, of, units }: Service<U>, departure: Departure): Census<U> {
+function classifyUnits<U extends Unit>({ copies, of, units }: Service<U>, departure: Departure): Classification<U> {
   const isPlanned = departure.how === 'reboots';
   const isDown = (unit: U) => (isPlanned ? unit.works === false || departure.mayBeDown(unit) : !unit.works);
   const isUnread = ({ isUnproven = false, works }: U) => isPlanned && (works === undefined || isUnproven);

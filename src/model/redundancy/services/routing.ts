@@ -53,7 +53,10 @@ export function listRoutingServices(survey: Survey, routers: readonly RouterUnit
 
 const targetOf = (router: string): Thing => thingOf('target', frrFacts.source, router);
 
-/** A router as the unit of one of its functions. Routers that do not answer have their last known state. */
+/**
+ * Creates a unit for one function of a router, such as its provider sessions. For a router that doesn't answer,
+ * `hasFunction` is the last known state.
+ */
 const unitFor = ({ host, name, works }: Unit, hasFunction: boolean): Unit => ({
   name,
   host,
@@ -78,10 +81,10 @@ function listProviders(routers: readonly RouterUnit[]): readonly Service[] {
   const isRead = routers.some(({ peers, works }) => works !== undefined && peers.length > 0);
   return [...groupBy(sessions, ({ family }) => family)].flatMap(([family, ofFamily]): Service[] => {
     const peers = listPeers(ofFamily);
-    const units = [...groupBy(ofFamily, ({ router }) => router)].map(([router, own]) => ({
+    const units = [...groupBy(ofFamily, ({ router }) => router)].map(([router, routerSessions]) => ({
       ...unitFor(
         router,
-        own.some(({ works }) => works),
+        routerSessions.some(({ works }) => works),
       ),
       name: `the providers of ${router.name}`,
       thing: thingOf('router', router.name, 'transit', family),
@@ -106,15 +109,17 @@ interface Session {
  */
 function listPeers(sessions: readonly Session[]): readonly Unit[] {
   const enabled = sessions.filter(({ peer }) => !peer.adminDown);
-  return [...groupBy(enabled, ({ peer, router }) => uniquePeerName(router.name, peer.name))].map(([name, own]) => ({
-    name,
-    host: { name },
-    works: own.some(({ router, works }) => works && router.works !== undefined),
-    needs: own.flatMap(({ peer, router }) => [
-      sessionThing(router.name, peer),
-      ...(router.works === undefined ? [targetOf(router.name), ...thingsOfHost(router.host)] : []),
-    ]),
-  }));
+  return [...groupBy(enabled, ({ peer, router }) => uniquePeerName(router.name, peer.name))].map(
+    ([name, peerSessions]) => ({
+      name,
+      host: { name },
+      works: peerSessions.some(({ router, works }) => works && router.works !== undefined),
+      needs: peerSessions.flatMap(({ peer, router }) => [
+        sessionThing(router.name, peer),
+        ...(router.works === undefined ? [targetOf(router.name), ...thingsOfHost(router.host)] : []),
+      ]),
+    }),
+  );
 }
 
 /** A member without a session cannot announce the prefixes of its instances. */
@@ -125,10 +130,10 @@ function listHostSessions({ facts, servers }: Survey, routers: readonly RouterUn
   );
   return [...groupBy(sessions, ({ member }) => member)].flatMap(([member, ofMember]): Service[] => {
     if (member === undefined) return [];
-    const units = [...groupBy(ofMember, ({ router }) => router)].map(([router, own]) => ({
+    const units = [...groupBy(ofMember, ({ router }) => router)].map(([router, routerSessions]) => ({
       ...unitFor(
         router,
-        own.some(({ peer }) => peer.established),
+        routerSessions.some(({ peer }) => peer.established),
       ),
       name: `the session between ${router.name} and ${member}`,
     }));
@@ -156,7 +161,7 @@ export function listPrefixes(
 
 /** A router works if it is a backup, or a master with carrier. A silent one is still expected. */
 const listVirtualAddresses = ({ facts }: Survey, routers: readonly RouterUnit[]): readonly Service[] =>
-  [...new Map(virtualAddresses(facts).map((one) => [`${one.vrid}/${one.address}`, one]))].map(
+  [...new Map(virtualAddresses(facts).map((virtual) => [`${virtual.vrid}/${virtual.address}`, virtual]))].map(
     ([name, { address, holders, vrid }]) => {
       const thing = thingOf('vrrp', `${vrid}`, address);
       return {
@@ -164,7 +169,7 @@ const listVirtualAddresses = ({ facts }: Survey, routers: readonly RouterUnit[])
         name,
         subject: { title: `the virtual address ${address}`, thing },
         units: routers.flatMap((router) => {
-          const holder = holders.findLast((one) => one.router === router.name);
+          const holder = holders.findLast((candidate) => candidate.router === router.name);
           if (!holder) return [];
           const works = (holder.master || holder.state === 'Backup') && (holder.up || undefined);
           // VRRP runs without BGP, but a reboot must not leave the address on a router that forwards nothing.

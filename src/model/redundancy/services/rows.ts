@@ -1,6 +1,6 @@
 import { countLeft } from './remainder.ts';
 import type { Component, Copies, Service, Unit } from './service.ts';
-/** The redundancy of one service, as the metrics `rackwatch_redundancy_*` have it. */
+/** The redundancy of one service, as exported in the `rackwatch_redundancy_*` metrics. */
 export interface RedundancyRow {
   readonly component: Component;
   readonly member?: string | undefined;
@@ -41,7 +41,7 @@ export function rowOf(service: Service): ServiceRow | undefined {
 function countUnits({ isServing, minimum = 1, units, expected = units.length }: Service): Counts {
   const working = units.filter(({ works }) => works).length;
   if (!isServing || working >= minimum) return { current: working, expected, minimum };
-  // It has enough units, so those in doubt work, or it needs fewer than rackwatch thinks.
+  // The service works, so either some units with an unknown state work, or it needs fewer units than rackwatch assumes.
   const current = Math.min(minimum, units.filter(({ works }) => works !== false).length);
   return { current, expected, minimum: current };
 }
@@ -57,7 +57,7 @@ function countGroups(service: Service, { countedGroups, groups }: Copies<Unit>):
   return { current, expected, minimum: current - spare };
 }
 
-/** Lets the groups fail one after the other, the most valuable first. */
+/** Counts how many groups can fail before an outage, starting with the group whose loss costs the most copies. */
 function countSpareGroups(service: Service, groups: Copies<Unit>['groups'], isWorst: boolean): number {
   const { isServing, minimum = 1, units } = service;
   if (isServing === false) return -1;

@@ -18,13 +18,15 @@ export type Component = (typeof components)[number];
 export interface Unit {
   readonly name: string;
   readonly host: Host;
-  /** According to its own evidence, whatever the cluster thinks of its member. Undefined if unknown. */
+  /** Based on the unit's own state, regardless of the status of its member. Undefined if unknown. */
   readonly works: boolean | undefined;
-  /** The evidence that it works is too weak to permit a reboot. */
+  /** Set if the unit seems to work, but the evidence is too weak to permit a reboot. */
   readonly isUnproven?: boolean;
-  /** A voter that answers. If it does not work, it only lacks a majority. */
+  /** Whether a voter answers. A voter that answers but doesn't work is only waiting for a majority. */
   readonly isReachable?: boolean | undefined;
-  /** Its faults explain why the unit is missing. It must work again after the reboot of its member. */
+  /**
+   * A fault of this thing explains why the unit is missing. The thing must work again after its member has rebooted.
+   */
   readonly thing?: Thing;
   /** Further things whose faults stop the unit, apart from its host. */
   readonly needs?: readonly Thing[];
@@ -43,16 +45,18 @@ export interface RebootCondition {
   readonly isNeededToStart?: true;
 }
 
-/** The properties that services of one kind share. The first three select who reports them. */
+/** The properties that services of one kind share. The first three decide where these services are reported. */
 export interface ServiceKind {
-  /** For rows.ts. */
+  /** If set, the services get redundancy rows (rows.ts). */
   readonly component?: Component;
-  /** For losses.ts. */
+  /** If set, the effect of losing each member is computed (losses.ts). */
   readonly resource?: Resource;
   readonly condition?: RebootCondition;
-  /** Set if each host has one name or address, so that a member is at most one of the hosts of unknown location. */
+  /**
+   * Set if each host has one name or address, so that a member is at most one of the hosts with an unknown location.
+   */
   readonly hasOnePerHost?: true;
-  /** Set if the units are instances, whose place is no part of the design. An evacuation affects no other unit. */
+  /** Set if the units are instances, which are not tied to a member by design. An evacuation affects no other unit. */
   readonly isMobile?: true;
 }
 
@@ -61,38 +65,42 @@ export interface Shortfall<U extends Unit = Unit> {
   readonly how: 'fails' | 'reboots';
   /** Whether to assume the worst about what is unknown. */
   readonly isWorst: boolean;
-  /** They do not work now. */
+  /** Units that don't work now. */
   readonly down: readonly U[];
-  /** They would stop. */
+  /** Units that would stop. */
   readonly lost: readonly U[];
-  /** They would be away for a moment. */
+  /** Units that would be unavailable for a moment. */
   readonly moving: readonly U[];
 }
 
 /** Something that needs a number of working units: a quorum, a pool, a gateway, the fans of a server. */
 export interface Service<U extends Unit = Unit> {
   readonly of: ServiceKind;
-  /** Its labels in metrics. */
+  /** `member` and `name` are the service's labels in metrics. */
   readonly member?: string;
   readonly name?: string;
   /** Replaces `name` in texts, if users know the service under another name. */
   readonly alias?: string;
-  /** How the sentences of preflight name it: `the network web`. Absent if it is no condition of its own. */
+  /**
+   * How preflight names the service: `the network web`. Absent if the service is not a separate preflight condition.
+   */
   readonly subject?: { readonly title: string; readonly thing: Thing };
   readonly units: readonly U[];
-  /** Number of units that it should have, if that is not the length of `units`. */
+  /** Number of units that the service should have. Defaults to the length of `units`. */
   readonly expected?: number;
-  /** One by default. */
+  /** Number of working units that the service needs. Defaults to 1. */
   readonly minimum?: number;
-  /** Whether it works now, if it shows that itself. That counts for more than the number of its units. */
+  /** Whether the service works now, if it reports that itself. Takes precedence over the number of working units. */
   readonly isServing?: boolean | undefined;
-  /** It has no row and no losses, because too little is known, or because other services have the same units. */
+  /**
+   * Set if the service gets no row and no losses, because too little is known or other services have the same units.
+   */
   readonly isUncounted?: boolean;
   /** Things whose faults can explain a missing unit that has no thing, or that is no longer listed. */
   readonly needs?: readonly Thing[];
   /** What to do about missing units that no finding explains. See `Fault.hint`. */
   readonly hint?: string | undefined;
-  /** A member for which the service exists. It does not matter during the reboot of this member. */
+  /** The member that this service exists for. The service is ignored for a reboot of that member. */
   readonly servedMember?: string;
   /** Replaces the default advice. */
   readonly remedy?: string;
@@ -100,20 +108,23 @@ export interface Service<U extends Unit = Unit> {
   readonly remedyOfDoubt?: string;
   /** Set if `minimum` counts copies of data, and not units. */
   readonly copies?: Copies<U>;
-  /** The service as the reboot of a member finds it, if that differs. */
+  /** The service as it would be when the member reboots, if that differs, for example after a handover of roles. */
   beforeReboot?(member: string): Service<U>;
 }
 
 export interface Copies<U extends Unit> {
   /** The lowest number of copies that any data can have. */
   remaining(shortfall: Shortfall<U>): number;
-  /** The same if everything worked but these units. */
+  /** Like `remaining`, but assumes that all units except `lost` work. */
   remainingByDesign(lost: readonly U[]): number;
   /** For each server or rack, its units that take data and work. */
   readonly groups: readonly (readonly U[])[];
-  /** The groups that its row counts: those that it has at least. */
+  /**
+   * The groups that the redundancy row counts. If the device class is unknown, these are the groups of the weakest
+   * class.
+   */
   readonly countedGroups: readonly (readonly U[])[];
-  /** All units of the system, which show the members that it knows under their own names. */
+  /** All units of the system, such as all OSDs. They show which members the system knows by name. */
   readonly siblings: readonly U[];
 }
 

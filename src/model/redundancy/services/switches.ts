@@ -22,8 +22,8 @@ const listSwitches = (ports: readonly CabledPort[]): readonly Service[] =>
   rolesOf(ports).flatMap((role) => {
     const rolePorts = ports.filter((port) => port.role === role);
     if (rolePorts.some((port) => port.switch === undefined)) return [];
-    const states = [...groupBy(rolePorts, (port) => port.switch).values()].map((own) =>
-      own.some(({ isUp }) => isUp !== false),
+    const states = [...groupBy(rolePorts, (port) => port.switch).values()].map((switchPorts) =>
+      switchPorts.some(({ isUp }) => isUp !== false),
     );
     return toService('switch', role, states, thingOf('link'));
   });
@@ -67,7 +67,7 @@ function listComponents(
       const service = toService(kind === 'fan' ? 'fan' : 'psu', name, group.map(isWorking), thingOf(kind, target));
       if (kind === 'fan') return { ...service, minimum: Math.max(1, group.length - 1) };
       const minimum = shares(group[0]?.unit) ? Math.max(1, sharing.length - 1) : 1;
-      // A switch that is in its stack has power, if need be from an external supply.
+      // A switch that takes part in its stack has power, possibly from an external supply.
       return { ...service, minimum, ...(working.length > 1 && { isServing: true }) };
     });
   });

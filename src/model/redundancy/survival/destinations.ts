@@ -99,7 +99,9 @@ const contextOf = oncePerView((facts): Context => {
 
 type Placement = Omit<Destination, 'instance'>;
 
-/** Everything that `placementRules` read of the instances of one member. */
+/**
+ * A cache key with every instance property that `placementRules` read. Only valid among the instances of one member.
+ */
 function demandsOf({ architecture, clusterGroup, placementGroup, project }: InstanceFacts, context: Context): string {
   const isProjectRelevant = placementGroup !== undefined || context.projects.get(project)?.clusterGroups;
   if (!isProjectRelevant && clusterGroup === undefined) return architecture ?? '';

@@ -17,12 +17,12 @@ import { createMemberLookup, hostOf, type ServerMembers } from './server-members
 
 /** Where a daemon runs. */
 export interface Host {
-  /** Its name in the system that reports it. */
+  /** The host's name in the system that reports it. */
   readonly name: string;
-  /** The server that runs it, which need not be a member. Undefined if unknown. */
+  /** The server on which the host runs, which need not be a member. Undefined if unknown. */
   readonly member?: string;
   readonly instance?: InstanceFacts;
-  /** Set if `name` is that of a machine, and not an address. */
+  /** Set if `name` is the name of a machine rather than an address. */
   readonly isMachine?: boolean;
 }
 

@@ -9,16 +9,16 @@ import { oncePerView } from '../../once-per-view.ts';
 import { type Destination, findDestinations, isPinnedToMember } from './destinations.ts';
 import { type Loss, marginOf } from './loss.ts';
 
-/** `hidden-by-cache`: the instances only fit if enough of the used memory of the others is the cache of ZFS. */
+/** `hidden-by-cache`: the instances only fit if enough of the other members' used memory is ZFS cache. */
 export type MemoryFit = Loss | 'hidden-by-cache' | 'inexact';
 
 /**
- * Estimates for each online member whether the other members have enough memory for the instances that would move.
- * The members that may run a set of instances need enough free memory in total, and each instance must fit on one.
+ * Estimates for each online member whether the other members have enough memory for the instances that would move. The
+ * members that may run a set of instances need enough free memory in total, and each instance must fit on one.
  *
- * Usage that includes a cache is only an upper bound, so it can prove that the instances fit, but not a shortage.
- * The usage of the instances of a host is a lower bound of its own, which can prove a shortage, but no fit.
- * There is no result if the memory of an instance or of another member is unknown, or if a placement scriptlet decides.
+ * Usage that includes a cache is only an upper bound, so it can prove that the instances fit, but not a shortage. The
+ * total usage of a host's instances is a lower bound of the host's usage, so it can only prove a shortage. There is no
+ * result if the memory of an instance or of another member is unknown, or if a placement scriptlet decides.
  */
 export const memoryFits = oncePerView((facts): ReadonlyMap<string, MemoryFit> => {
   const members = [...membersByName(facts).values()];

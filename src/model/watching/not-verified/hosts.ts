@@ -93,9 +93,9 @@ function describeUplinks(facts: FactsView): readonly Entry[] {
 
 /** Members with the same devices are listed together: `eth0, eth1 of abydos, langara; eth0 of orilla`. */
 function listDevices(devices: readonly { readonly member: string; readonly device: string }[]): string {
-  const members = [...groupBy(devices, ({ member }) => member)].map(([member, own]) => ({
+  const members = [...groupBy(devices, ({ member }) => member)].map(([member, memberDevices]) => ({
     member,
-    names: [...new Set(own.map(({ device }) => device))].sort().join(', '),
+    names: [...new Set(memberDevices.map(({ device }) => device))].sort().join(', '),
   }));
   return [...groupBy(members, ({ names }) => names)]
     .map(([names, group]) => `${names} of ${group.map(({ member }) => member).join(', ')}`)

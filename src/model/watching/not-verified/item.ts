@@ -1,4 +1,4 @@
-/** Data that a working source may lack. A fault names those that it needs in `inputs`. */
+/** Data that a working source may lack. A fault lists the data that it needs in `inputs`. */
 export type InputName =
   | 'advertised-prefixes'
   | 'all-instances'
@@ -42,6 +42,6 @@ export interface NotVerified {
   readonly subject: string;
   /** Why not: `Incus 6.0.4 never refreshes /1.0/resources`. */
   readonly reason: string;
-  /** What would make the check possible. It must remove the item, or state that it does not. */
+  /** What would make the check possible. Following this advice must remove the item, unless the text says otherwise. */
   readonly remedy: string;
 }

@@ -15,7 +15,7 @@ import {
 import type { NotVerified } from './item.ts';
 import { nameServers } from './servers.ts';
 
-/** Without a subject, the faults that need the input supply it. */
+/** If `subject` is absent, it is taken from the faults that need the input. */
 type MissingValue = Omit<NotVerified, 'subject'> & { readonly subject?: string };
 
 const lacking = (collector: 'cpu' | 'filesystem' | 'zfs'): MissingValue => ({
@@ -46,10 +46,10 @@ export function listMissingHostValues(facts: FactsView): readonly MissingValue[]
     .of(lxdFacts)
     .map(({ target }) => target)
     .filter((target) => target !== 'cluster' && target !== 'instances' && !hasNodeExporter(facts, target));
-  const stranger = facts.reachability(nodeFacts).find(({ target }) => isStranger(facts, target));
+  const unmatchedTarget = facts.reachability(nodeFacts).find(({ target }) => isStranger(facts, target));
   const missing = new Set<MissingValue>();
-  const remedy = stranger
-    ? `correct \`member: ${stranger.target}\` in \`sources.node\`: no server has this name`
+  const remedy = unmatchedTarget
+    ? `correct \`member: ${unmatchedTarget.target}\` in \`sources.node\`: no server has this name`
     : `install node_exporter (\`${INSTALL_NODE_EXPORTER}\`), and run \`rackwatch init\` again`;
   if (unread.length > 0) {
     const reason = `rackwatch reads no node_exporter on ${nameServers(unread)}`;
@@ -58,7 +58,7 @@ export function listMissingHostValues(facts: FactsView): readonly MissingValue[]
   const hosts = answeringNodes(facts).map((node) => node.facts);
   if (hosts.some(({ hostCpu }) => !hostCpu)) missing.add(lacking('cpu'));
   if (hosts.some(({ hostFilesystems }) => !hostFilesystems?.some(isSystemDisk))) missing.add(lacking('filesystem'));
-  // Only the server knows whether it should have a ZFS pool.
+  // Only reported while LXD or Incus answers, because only it knows whether the host should have a ZFS pool.
   if (facts.of(lxdFacts).some(({ up }) => up) && hosts.some(({ zpools }) => !zpools?.length))
     missing.add(lacking('zfs'));
   for (const { hostFilesystems = [], missesBtrfsErrors, missesExt4Errors } of hosts) {
@@ -99,7 +99,7 @@ function listUpperBounds(facts: FactsView, withoutExporter: string): readonly Mi
       ? lacking('zfs').remedy
       : 'make sure that node_exporter answers, with its collectors `meminfo` and `zfs`';
   };
-  const members = [...hostMemories(facts).values()].filter((one) => one.isUpperBound).map(({ member }) => member);
+  const members = [...hostMemories(facts).values()].filter((memory) => memory.isUpperBound).map(({ member }) => member);
   return [...groupBy(members, remedyOf)].map(([remedy, same]) => ({
     source: nodeFacts.source,
     input: 'host-memory',

@@ -3,7 +3,7 @@ import { type OvnFacts, ovnFacts } from '../../../sources/ovn/facts.ts';
 import { listDatabases } from '../../network/ovn-voters.ts';
 import type { NotVerified } from './item.ts';
 
-/** What the configuration and Incus hide of OVN. */
+/** The parts of OVN that cannot be checked with this configuration, or because Incus is used. */
 export function ovnNotVerified(facts: FactsView): readonly NotVerified[] {
   const targets = facts.of(ovnFacts).flatMap((target) => (target.up ? [target.facts] : []));
   const watchedControllers = new Set(targets.flatMap(({ vswitch }) => (vswitch?.controller ? [vswitch.member] : [])));

@@ -11,13 +11,16 @@ const MAX_NAMES = 5;
 export const nameServers = (names: readonly string[]): string =>
   names.slice(0, MAX_NAMES).join(', ') + (names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '');
 
-/** The servers that are no target of a source. A silent target is a fault, and no gap. */
+/**
+ * The servers that have no target in a source. A target that doesn't answer is not listed here, because that is a
+ * fault.
+ */
 function listServersWithout(facts: FactsView, source: FactsOf<object>): readonly string[] {
   const targets = new Set(facts.reachability(source).map(({ target }) => target));
   return [...membersByName(facts).keys()].filter((member) => !targets.has(member));
 }
 
-/** The end of a sentence about the BMCs. Empty if all servers have one, or none. */
+/** The end of a sentence about the BMCs. Empty if all servers have a BMC, or if none has. */
 export function describeMissingBmcs(facts: FactsView): string {
   const missing = facts.reachability(bmcFacts).length > 0 ? listServersWithout(facts, bmcFacts) : [];
   return missing.length > 0 ? `, but no BMC is read for ${nameServers(missing)}` : '';
@@ -36,7 +39,10 @@ export function describeUnreadHardware(
 
 type Gap = Omit<NotVerified, 'input'>;
 
-/** The servers that lack a target which their peers have. @param fleet the servers whose BMCs Prometheus probes */
+/**
+ * The servers that lack a BMC or Open vSwitch target although other servers have one.
+ * @param fleet the servers whose BMCs Prometheus probes
+ */
 export const listUncoveredServers = (facts: FactsView, fleet: readonly string[]): readonly Gap[] => [
   ...listMissingBmcs(facts, fleet),
   ...listMissingVswitches(facts),
@@ -46,8 +52,8 @@ function listMissingBmcs(facts: FactsView, fleet: readonly string[]): readonly G
   const targets = facts.reachability(bmcFacts);
   const missing = listServersWithout(facts, bmcFacts).filter((member) => !fleet.includes(member));
   if (missing.length === 0 || targets.length + fleet.length === 0) return [];
-  const stranger = targets.find(({ target }) => !membersByName(facts).has(target));
-  const orRename = stranger ? `, or correct \`member: ${stranger.target}\`, which is no server` : '';
+  const unmatchedTarget = targets.find(({ target }) => !membersByName(facts).has(target));
+  const orRename = unmatchedTarget ? `, or correct \`member: ${unmatchedTarget.target}\`, which is no server` : '';
   return [
     {
       source: bmcFacts.source,
@@ -58,7 +64,7 @@ function listMissingBmcs(facts: FactsView, fleet: readonly string[]): readonly G
   ];
 }
 
-/** A server that is no chassis of OVN needs no Open vSwitch. */
+/** A server that is not an OVN chassis needs no Open vSwitch. */
 function listMissingVswitches(facts: FactsView): readonly Gap[] {
   const without = listServersWithout(facts, ovnFacts);
   const chassis = currentList(facts, ovnFacts, 'chassis').map(({ member }) => member);

@@ -54,7 +54,7 @@ export function routingNotVerified(facts: FactsView): readonly NotVerified[] {
   ];
 }
 
-/** Each reason with the first names that have it. */
+/** Groups the names by reason, and shows at most five names for each. */
 const groupByReason = <Reason>(gaps: readonly (readonly [name: string, reason: Reason | undefined])[]) =>
   [...groupBy(gaps, ([, reason]) => reason)].flatMap(([reason, group]) => {
     const names = [...new Set(group.map(([name]) => name))];
@@ -69,7 +69,10 @@ export function routersNotVerified(facts: FactsView, hasSeen: HasSeen): readonly
       const readings = routedFamilies(router, target, hasSeen).map((family) =>
         router.forwarding?.find(({ afi }) => afi === family),
       );
-      return [target, readings.flatMap((one) => (one?.isOn === undefined ? one?.text || 'zebra was not read' : []))[0]];
+      return [
+        target,
+        readings.flatMap((reading) => (reading?.isOn === undefined ? reading?.text || 'zebra was not read' : []))[0],
+      ];
     }),
   );
   const prefixes = groupByReason(

@@ -40,7 +40,7 @@ const explanations = {
 export const suppliesNotVerified = (facts: FactsView): readonly NotVerified[] =>
   [...groupBy(listStatelessSupplies(facts), ({ source }) => source)].map(([source, supplies]) => {
     const names = [...groupBy(supplies, ({ owner }) => owner)].map(
-      ([owner, own]) => `${owner} (${own.map(({ name }) => name).join(', ')})`,
+      ([owner, ownerSupplies]) => `${owner} (${ownerSupplies.map(({ name }) => name).join(', ')})`,
     );
     return { source, subject: `power supplies of ${names.join(', ')}`, ...explanations[source] };
   });

@@ -19,11 +19,11 @@ export interface Place {
 export interface AddressList {
   /** Undefined if the address has not been asked. */
   answers(address: ConfiguredAddress): boolean | undefined;
-  /** Ids of the things that are reported if it does not answer. */
+  /** Ids of the things that get a finding if the address does not answer. */
   thingsOf(address: ConfiguredAddress): readonly string[];
   /** Id of the target, if it cannot be read at all. */
   readonly unreadTarget?: string | undefined;
-  /** Undefined if the system does not list its daemons. They are then taken to run on the members. */
+  /** Undefined if the system does not list its daemons. They are then assumed to run on the members. */
   readonly places?: readonly Place[] | undefined;
 }
 
@@ -47,7 +47,7 @@ function ofMonitors(facts: FactsView): AddressList {
   const monitors = ceph.mons?.mons;
   const listed = monitors?.filter(({ inQuorum }) => inQuorum !== undefined) ?? [];
   const find = ({ host, name }: ConfiguredAddress) =>
-    monitors?.find((one) => one.name === name || one.address === host);
+    monitors?.find((monitor) => monitor.name === name || monitor.address === host);
   return {
     // The source omits a silent monitor that the cluster does not list.
     answers: (address) => monitors && find(address)?.reachable === true,

@@ -11,7 +11,7 @@ import type { OutdatedSetting } from './setting.ts';
 
 /**
  * For each configured host, the member that last had it as its cluster address. The value is empty for a host that has
- * answered without being one, such as an address on a management network.
+ * answered but is not a cluster address, such as an address on a management network.
  */
 export type AddressOwners = ReadonlyMap<string, string>;
 
@@ -42,7 +42,7 @@ export function findOutdatedAddresses(
   remembered: AddressOwners,
 ): readonly OutdatedSetting[] {
   const lists = surveyLists(facts, values);
-  // One list can show whose address it was, which the next one needs.
+  // One list can reveal the former owner of an address, which helps to interpret the other lists.
   const owners = new Map(remembered);
   for (const { entry, to } of lists.flatMap((list) => findMoves(facts, list, remembered)))
     if (to.length === 1 && to[0]?.member && !owners.has(entry.host)) owners.set(entry.host, to[0].member);
@@ -80,7 +80,8 @@ function findMoves(facts: FactsView, list: SurveyedList, owners: AddressOwners):
   ]);
   const abandoned = silent.filter(({ host }) => !inUse.has(host));
   const unlisted = places.filter(({ host }) => isIP(host) && !list.entries.some((entry) => entry.host === host));
-  // A list with other addresses than the cluster's, such as those of a management network, cannot be compared with them.
+  // A list that uses other addresses than the cluster does, such as a management network, cannot be compared with the
+  // cluster.
   const others = list.entries.filter((entry) => !silent.includes(entry));
   const isComparable = others.length > 0 && others.every((entry) => places.some(({ host }) => host === entry.host));
   return abandoned.flatMap((entry) => {
@@ -103,7 +104,7 @@ function listPlaces(facts: FactsView, { places }: AddressList): readonly Place[]
   }));
 }
 
-/** Returns the owners after a read. It forgets the hosts that are no longer configured. */
+/** Returns the updated owners after a read, without the hosts that are no longer configured. */
 export function learnOwners(facts: FactsView, values: ClusterValues, earlier: AddressOwners): AddressOwners {
   const byHost = groupBy(currentList(facts, lxdFacts, 'members'), apiHostOf);
   if (byHost.size === 0) return earlier;

@@ -21,7 +21,10 @@ const sourcesOfLists: Readonly<Record<string, string>> = {
   'sources.ovn.vswitches': 'ovn',
 };
 
-/** The new name for each one that no member has since `cluster rename`, if it is evident which member it means. */
+/**
+ * Maps each configured name that no longer exists after `cluster rename` to the member's new name, if that is
+ * unambiguous.
+ */
 export function findNewMemberNames(facts: FactsView, values: ClusterValues): ReadonlyMap<string, string> {
   const newNames = new Map<string, string>();
   const oldNames = new Set(
@@ -58,22 +61,30 @@ function findNewName(facts: FactsView, values: ClusterValues, oldName: string): 
   return [...byHost, ...byElimination].find(isFree);
 }
 
-/** The other entries of a list have addresses of their members, and this one doesn't: it is another machine. */
+/**
+ * Whether this entry's address belongs to no member, while all other entries in the list have their member's address.
+ * The entry is then for another machine.
+ */
 function hasForeignAddress(facts: FactsView, { addresses }: ClusterValues, name: string): boolean {
   const ownerOf = ({ host }: ConfiguredAddress) => memberByAddress(facts, [host]);
   return [...addresses.values()].some((list) => {
-    const own = list.find(({ host, member }) => member === name && isIP(host));
-    const others = list.filter((entry) => entry !== own);
-    return own && !ownerOf(own) && others.length > 0 && others.every((entry) => ownerOf(entry) === entry.member);
+    const namedEntry = list.find(({ host, member }) => member === name && isIP(host));
+    const others = list.filter((entry) => entry !== namedEntry);
+    return (
+      namedEntry &&
+      !ownerOf(namedEntry) &&
+      others.length > 0 &&
+      others.every((entry) => ownerOf(entry) === entry.member)
+    );
   });
 }
 
 /** The addresses of the server with this name, in the configuration, in Ceph and in OVN. */
 function addressesOf(facts: FactsView, { addresses }: ClusterValues, name: string): readonly (string | undefined)[] {
-  const isOwn = ({ member }: { readonly member?: string }) => member === name;
-  const configured = [...addresses.values()].flat().filter(isOwn);
-  const osds = knownList(facts, cephFacts, 'osds')?.filter(isOwn) ?? [];
-  const chassis = knownList(facts, ovnFacts, 'chassis')?.filter(isOwn) ?? [];
+  const hasThisName = ({ member }: { readonly member?: string }) => member === name;
+  const configured = [...addresses.values()].flat().filter(hasThisName);
+  const osds = knownList(facts, cephFacts, 'osds')?.filter(hasThisName) ?? [];
+  const chassis = knownList(facts, ovnFacts, 'chassis')?.filter(hasThisName) ?? [];
   return [
     ...configured.map(({ host }) => host),
     ...osds.map(({ address }) => address),
@@ -89,7 +100,10 @@ function memberByChassis(facts: FactsView, name: string): string | undefined {
   )?.member;
 }
 
-/** The list must have one entry for each member, of which only one matches nothing. That server must answer. */
+/**
+ * Finds the renamed member by elimination. The list must have one entry for each member, exactly one entry must match
+ * no member, and that entry's server must answer.
+ */
 function findOnlyUnlisted(facts: FactsView, source: string, names: readonly string[]): string | undefined {
   const members = membersByName(facts);
   const unlisted = [...members.keys()].filter((member) => !names.includes(member));

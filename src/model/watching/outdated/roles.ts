@@ -10,9 +10,9 @@ type Roles = NonNullable<ClusterValues['roles']>;
 type RoleLookup = (peer: FrrPeer) => ConfigurableRole | undefined;
 
 /**
- * Gives peers the role that they have in fact, while `roles` is outdated. All checks and preflight then go on as if
- * the setting were right: there is no outage while the sessions work, and there is one when they fail.
- * @param earlierRolesOf the roles that the peers of a router have had with the current setting
+ * Gives peers their actual roles while the `roles` setting is outdated. Checks and preflight then behave as if the
+ * setting were correct: they only report an outage if the sessions fail.
+ * @param earlierRolesOf the roles that a router's peers had earlier with the current setting
  */
 export function withActualRoles(
   facts: FactsView,
@@ -41,7 +41,7 @@ function assignRoles(facts: FactsView, lookupFor: (router: string) => RoleLookup
   return changed.of(frrFacts).every((router, index) => router === facts.of(frrFacts)[index]) ? facts : changed;
 }
 
-/** The last answer of a silent router proves no working session. */
+/** Ignores the data of routers that don't answer, because old data doesn't prove that a session works. */
 function findInRouters(facts: FactsView, roles: Roles): readonly OutdatedRole[] {
   const answers = new Map(facts.of(frrFacts).map((router) => [router.target, router.facts]));
   const routers = facts.reachability(frrFacts).map(({ target, up }) => (up && answers.get(target)) || {});
@@ -65,6 +65,6 @@ export function findOutdatedRoleSettings(facts: FactsView, roles: Roles | undefi
   }));
 }
 
-/** An entry that names a peer has left an expected session behind. */
+/** If an outdated entry names a peer, that peer's old BGP and BFD sessions are still expected and count as missing. */
 const formerSessions = (router: string, entry: number | string): readonly string[] =>
   ['bgp_peer', 'bfd_session'].map((kind) => thingId('missing', frrFacts.source, router, kind, `default ${entry}`));

@@ -1,4 +1,4 @@
-/** A key of the configuration whose value the cluster has replaced by another one that works. */
+/** A setting whose value is outdated, because the cluster now works with a different value. */
 export interface OutdatedSetting {
   /** `sources.frr.roles.transit` */
   readonly key: string;
