@@ -25,7 +25,7 @@ pages_read_by() {
     short | packaging) git ls-files '*.md' ;;
     alerts) echo alerts/README.md ;;
     e2e) echo docs/guides/rolling-reboot.md ;;
-    incus | lxd) echo docs/guides/incusos.md ;;
+    incus | lxd) echo docs/guides/permissions.md ;;
   esac
 }
 

@@ -11,7 +11,7 @@ export const ROUTING_COMMAND = 'incus config set authorization.client.tls=script
  */
 const readEntitlements = ['can_view', 'can_view_metrics', 'can_view_resources', 'can_view_sensitive'];
 
-/** The lines of the command in docs/guides/incusos.md. */
+/** The lines of the command in docs/guides/permissions.md. */
 export const scriptletCommand = (fingerprint: string): readonly string[] => [
   'incus config set authorization.scriptlet="def authorize(details, object, entitlement):',
   `  if details.Username != '${fingerprint}':`,

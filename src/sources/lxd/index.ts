@@ -61,7 +61,7 @@ function adviseOnRights(rights: Rights): string {
   if (scope === 'unrouted' && !isRestricted) return `${access}: run \`${ROUTING_COMMAND}\``;
   const remedy = {
     group: 'use one with the entitlement viewer',
-    scriptlet: 'use a read-only certificate (see "Rights" in docs/guides/incusos.md)',
+    scriptlet: 'use a read-only certificate (see docs/guides/permissions.md)',
     none: scope === 'projects' ? '' : 'use a restricted certificate',
   }[readOnlyBy ?? 'none'];
   return `${access}: protect its ${credential === 'certificate' ? 'key' : credential}${remedy && `, or ${remedy}`}`;

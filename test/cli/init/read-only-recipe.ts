@@ -82,7 +82,7 @@ export function testReadOnlyRecipe(release: Release): void {
 
   test('without the routing key, the certificate is only called read-only where it is', async () => {
     const { advice, certificate, init, shell, write } = await enrol(release);
-    const [scriptlet = ''] = commandsInManual('Rights').split(/^if /m);
+    const [scriptlet = ''] = commandsInManual('Read-only access on Incus').split(/^if /m);
     await shell(scriptlet.replace('FINGERPRINT', fingerprintOfFile(certificate)));
     if (release !== '6') {
       expect([await write(), await advice()]).toEqual([allowed, expect.stringContaining('still has write access')]);

@@ -6,7 +6,7 @@ import { createIdentity } from '../../../src/self-signed.ts';
 import { commandsInManual } from '../../support/labs/read-only.ts';
 
 const { certificate, fingerprint } = createIdentity({ commonName: 'rackwatch', usage: 'client' });
-const recipe = commandsInManual('Rights').split('"')[1]?.replace('FINGERPRINT', fingerprint) ?? '';
+const recipe = commandsInManual('Read-only access on Incus').split('"')[1]?.replace('FINGERPRINT', fingerprint) ?? '';
 
 const incus6 = ['authorization_scriptlet'];
 const incus7 = [...incus6, 'authorization_client_routing'];
@@ -26,8 +26,8 @@ async function scopeOf(extensions: readonly string[], config: object, answer: ob
 }
 
 test('init prints the commands of the manual', () => {
-  expect(commandsInManual('Rights')).toContain(scriptletCommand('FINGERPRINT').join('\n'));
-  expect(commandsInManual('Rights')).toContain(ROUTING_COMMAND);
+  expect(commandsInManual('Read-only access on Incus')).toContain(scriptletCommand('FINGERPRINT').join('\n'));
+  expect(commandsInManual('Read-only access on Incus')).toContain(ROUTING_COMMAND);
 });
 
 test.each([

@@ -15,7 +15,7 @@ const { certificate, fingerprint } = createIdentity({ commonName: 'rackwatch', u
 const info = cluster['/1.0'] as { environment: object };
 
 const full = { 'core.https_address': ':8443' };
-const scriptlet = commandsInManual('Rights').split('"')[1]?.replace('FINGERPRINT', fingerprint);
+const scriptlet = commandsInManual('Read-only access on Incus').split('"')[1]?.replace('FINGERPRINT', fingerprint);
 const unrouted = { ...full, 'authorization.scriptlet': scriptlet };
 const readOnly = { ...unrouted, 'authorization.client.tls': 'scriptlet' };
 
@@ -39,7 +39,7 @@ function withCertificate(server: 'lxd' | 'incus', config: object, restricted = f
 
 test.each([
   ['lxd', full, false, /has write access: protect its key, or use one with the entitlement viewer$/],
-  ['incus', full, false, /has write access: .*docs\/incusos\.md/],
+  ['incus', full, false, /has write access: .*docs\/guides\/permissions\.md/],
   ['incus', unrouted, false, /still has write access .*: run `incus config set authorization\.client\.tls=scriptlet`$/],
   ['incus', readOnly, false, /^this identity can only read/],
   ['incus', {}, false, /may have write access/],

@@ -7,11 +7,11 @@ import { run } from './lab.ts';
 /** `s1` is the standalone server. */
 type Server = Member | 's1';
 
-/** The first shell block below a heading of the manual's Incus page. */
+/** The first shell block below a heading of the manual's Permissions page. */
 export function commandsInManual(heading: string): string {
-  const manual = readFileSync(new URL('../../../docs/guides/incusos.md', import.meta.url), 'utf8');
+  const manual = readFileSync(new URL('../../../docs/guides/permissions.md', import.meta.url), 'utf8');
   const commands = /```sh\n(.*?)```/s.exec(manual.split(`# ${heading}\n`)[1] ?? '')?.[1];
-  if (!commands) throw new Error(`docs/guides/incusos.md has no commands under "${heading}"`);
+  if (!commands) throw new Error(`docs/guides/permissions.md has no commands under "${heading}"`);
   return commands;
 }
 
@@ -21,4 +21,8 @@ export const runOnServer = (release: Release, server: Server, commands: string):
 
 /** Limits a trusted certificate to reading, with the commands in the manual. */
 export const applyReadOnlyRecipe = (release: Release, server: Server, certificateFile: string): Promise<string> =>
-  runOnServer(release, server, commandsInManual('Rights').replace('FINGERPRINT', fingerprintOfFile(certificateFile)));
+  runOnServer(
+    release,
+    server,
+    commandsInManual('Read-only access on Incus').replace('FINGERPRINT', fingerprintOfFile(certificateFile)),
+  );
