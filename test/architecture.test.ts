@@ -210,8 +210,8 @@ describe('what may only shrink', () => {
     const readers = sources.filter((file) => layerOf(file) === 'checks' && read(file).includes('previousFindings'));
     expect(readers.toSorted()).toEqual(
       [
-        'check',
-        'confirmation',
+        'framework/check',
+        'framework/confirmation',
         'hardware/event-log',
         'index',
         'instances/addresses',

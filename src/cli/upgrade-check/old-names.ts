@@ -1,4 +1,4 @@
-/** Maps alert names of release 0.1.0 to their current names, as listed in CHANGELOG.md. */
+/** Maps alert names of release 0.1.0 to their current names, as listed in docs/upgrading-from-older-releases.md. */
 export const renamedAlerts: Readonly<Record<string, string>> = {
   CephHealthReduced: 'CephHealthWarning',
   LxdEvacuatedMemberUnreachable: 'EvacuatedMemberUnreachable',
