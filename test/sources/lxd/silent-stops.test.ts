@@ -30,9 +30,16 @@ async function watch() {
     await recordSilentStops(client as never, { instances, connectionId, nowMs, signal } as never);
     return client.journal.stops.open.get('p/web')?.reason;
   }
+  const operate = (description: string) =>
+    client.journal.stops.addRunning(
+      [
+        { id: '1', description, status: 'Success', resources: { instances: ['/1.0/instances/web?project=p'] } },
+      ] as never,
+      nowMs,
+    );
   send('instance-started', 'other');
   await read({});
-  return { events: client.events, read, send };
+  return { events: client.events, operate, read, send };
 }
 
 test('a stop without an event or a request counts as a crash at the next read', async () => {
@@ -49,6 +56,16 @@ test('the event of a requested stop may arrive after the list', async () => {
   await read(STOPPED);
   send('instance-stopped', 'web');
   expect(await read({ ...STOPPED, isStopRequested: true })).toBeUndefined();
+});
+
+test.each([
+  ['Restarting instance', undefined],
+  ['Updating instance', 'itself'],
+])('after the operation "%s", the reason for the stop is %s', async (description, reason) => {
+  const { operate, read } = await watch();
+  operate(description);
+  await read(STOPPED);
+  expect(await read(STOPPED)).toBe(reason);
 });
 
 test.each([undefined, 2])('a request may have been missed if the connection of the stream is now %s', async (id) => {

@@ -104,7 +104,10 @@ export class InstanceStops {
 
   /** Whether an operation that can stop the instance has run at or after this time. */
   hasRequestSince(key: string, at: number): boolean {
-    return this.#requestsFor(key).some(({ endedAt, untilAt }) => (endedAt ?? untilAt) >= at - MAX_DISORDER_MS);
+    return this.#requestsFor(key).some(
+      ({ actions, endedAt, untilAt }) =>
+        actions.includes('instance-stopped') && (endedAt ?? untilAt) >= at - MAX_DISORDER_MS,
+    );
   }
 
   add(event: LifecycleEvent, instance: InstanceKey, work: Work): void {
