@@ -45,5 +45,5 @@ export const limitsConfig: z.ZodType<LimitSettings> = z
   })
   .prefault({})
   .describe(
-    'Thresholds and delays, by the name of the alert. The threshold of a check applies to the web UI, the notes of `preflight` and its alert after a reload. Other thresholds, and delays, are written into the rules. `ALERT.for: 10m` sets how long a fault must last before any one alert fires. `ALERT: false` [switches a fault off](../../docs/guides/silencing.md#switch-a-fault-off).',
+    'Thresholds and delays, by the name of the alert. The threshold of a check applies to the web UI, `preflight` and its alert after a reload. Other thresholds, and delays, are written into the rules. `ALERT.for: 10m` sets how long a fault must last before any one alert fires. `ALERT: false` [switches a fault off](../../docs/guides/silencing.md#switch-a-fault-off).',
   );

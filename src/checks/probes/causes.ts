@@ -15,6 +15,7 @@ import {
 } from '../../model/network/paths/from-client.ts';
 import type { PathFaults, Step } from '../../model/network/paths/path.ts';
 import { pathsToDisks } from '../../model/network/paths/to-disks.ts';
+import { pathsToInternet } from '../../model/network/paths/to-internet.ts';
 import { networkNameOf } from '../../model/probes/internet.ts';
 import { listProbes, type PlacedProbe } from '../../model/probes/probes.ts';
 import { mappingsOf } from '../../model/probes/published.ts';
@@ -59,6 +60,8 @@ export interface Explainer {
    */
   suspectsOf(probe: PlacedProbe, episode: readonly PlacedProbe[]): readonly Finding[];
   failedAtMs(probe: PlacedProbe): number;
+  /** The faults that explain why an instance gets no answer from the internet. */
+  causesOfWayOut(instance: InstanceFacts, passedAtMs: number | undefined): readonly Finding[];
 }
 
 export function prepareCauses(context: CheckContext): Explainer {
@@ -66,7 +69,12 @@ export function prepareCauses(context: CheckContext): Explainer {
   // A cause without an alert would leave the outage unreported.
   const canExplain = (one: Finding) =>
     rankOf(one.state) <= rankOf('degraded') && (!limits.isOff(one.check) || isPlanned(one));
-  const findings = context.findings.map(asConfirmed).filter(canExplain);
+  // A failing site must not shorten the three rounds of the probes that run in instances.
+  const awaitsRounds = ({ check, isUnconfirmed }: Finding) => check === 'InternetUnreachable' && isUnconfirmed;
+  const findings = context.findings
+    .filter((finding) => !awaitsRounds(finding))
+    .map(asConfirmed)
+    .filter(canExplain);
   const about = indexByThing(findings);
   const affecting = new Map<string, Finding[]>();
   for (const finding of findings) for (const { thing } of finding.affects ?? []) listAt(affecting, thing).push(finding);
@@ -78,6 +86,7 @@ export function prepareCauses(context: CheckContext): Explainer {
     causesOf: (probe) => listCauses(evidence, probe),
     suspectsOf: (probe, episode) => listSuspects(evidence, probe, episode),
     failedAtMs: (probe) => failedAtMs(evidence, probe),
+    causesOfWayOut: (instance, passedAtMs) => listCausesOfWayOut(evidence, instance, passedAtMs),
   };
 }
 
@@ -174,6 +183,17 @@ const outagesOfResolvers = ({ about, facts }: Evidence, instance: InstanceFacts)
     .flatMap((nic) => dnsOfPort(facts, { instance, network: networkOfNic(facts, instance, nic) }))
     .flatMap((server) => about(dnsThing(server)).filter(isOutage));
 
+function listCausesOfWayOut(evidence: Evidence, instance: InstanceFacts, passedAtMs = 0): readonly Finding[] {
+  const { facts, findings, paths } = evidence;
+  return [
+    ...pathsToInternet(facts, instance, paths).flatMap(({ steps }) => faultsOfCuts(steps)),
+    ...outagesOfResolvers(evidence, instance),
+    // The path of a bridge ends at its server, but its traffic takes the same routers.
+    ...findings.filter((finding) => isOutage(finding) && (finding.cuts === 'routers' || finding.cuts === 'providers')),
+    // A fault with which the probes have passed for a while must not hide a new outage.
+  ].filter((finding) => startOf(evidence, finding) > passedAtMs - timing.finding.probeLead);
+}
+
 /** What keeps a neighbour on its network from the internet, such as a firewall or a dead dnsmasq, also stops a site. */
 function outagesOfWayOut({ facts, findings }: Evidence, instance: InstanceFacts): readonly Finding[] {
   const network = networkNameOf(instance);
@@ -200,6 +220,11 @@ const mayBeNetwork = ({ failure }: PlacedProbe): boolean => !failure || failure.
 /** A refusal has crossed the network in both directions. */
 const mayBeLost = (probe: PlacedProbe): boolean => mayBeNetwork(probe) && !probe.failure?.isRefused;
 
+/** An instance without internet can still serve its clients. */
+const canStopService = (finding: Finding): boolean =>
+  finding.check !== 'InternetUnreachable' &&
+  (isOutage(finding) || finding.isOutOfService === true || finding.mayStopService === true);
+
 function faultsOfInstance(evidence: Evidence, probe: PlacedProbe, instance: InstanceFacts): readonly Finding[] {
   const { about, affecting, facts, paths } = evidence;
   const balancer = about(programThing('HAProxy', instance));
@@ -208,7 +233,7 @@ function faultsOfInstance(evidence: Evidence, probe: PlacedProbe, instance: Inst
     ...pathsToDisks(facts, instance, paths).flatMap((path) => path.steps),
   ];
   return [
-    ...about(instanceThing(instance)).filter((one) => isOutage(one) || one.isOutOfService || one.mayStopService),
+    ...about(instanceThing(instance)).filter(canStopService),
     ...(affecting.get(instanceThing(instance).id) ?? []).filter(({ mayStopService }) => mayStopService),
     ...about(thingOf('server', instance.member)).filter(
       (one) => one.isOutOfService && (isOutage(one) || !isRunning(instance)),

@@ -1,22 +1,17 @@
 import { MINUTE_MS } from '../../engine/units.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { instancesByName } from '../../model/instances/index-of-instances.ts';
-import { dnsOfPort } from '../../model/network/bridge-dns.ts';
-import { networkOfNic } from '../../model/network/index-of-networks.ts';
-import { pathsToInternet } from '../../model/network/paths/to-internet.ts';
 import { cannotResolve, isProven, listInternetResults, networkNameOf } from '../../model/probes/internet.ts';
 import { thingOf } from '../../model/things.ts';
-import { dnsThing } from '../../model/things-of-facts.ts';
 import { timing } from '../../model/timing.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import type { InternetResult } from '../../sources/probes/facts.ts';
 import type { CheckContext, CheckInput, LacksInput } from '../framework/check.ts';
-import { asConfirmed } from '../framework/confirmation.ts';
 import { defineFault } from '../framework/definition.ts';
 import type { DelayRule } from '../framework/delay-rules.ts';
-import { enumerate, type Fault, indexByThing } from '../framework/finding.ts';
-import { faultsForPaths, faultsOfCuts } from '../framework/path-faults.ts';
+import { enumerate, type Fault } from '../framework/finding.ts';
 import { template } from '../framework/template.ts';
+import { prepareCauses } from './causes.ts';
 
 const ROUNDS = 3;
 
@@ -47,7 +42,7 @@ function findCutOffInstances(context: CheckContext): readonly Fault[] {
   const instances = failing.map((result) => instancesByName(context.facts).get(result.instance));
   const [network, ...otherNetworks] = new Set(instances.map((instance) => instance && networkNameOf(instance)));
   const plural = `instances${network && otherNetworks.length === 0 ? ` on ${network}` : ''} ${describeProblem(failing)}`;
-  const listCauses = prepareCauses(context);
+  const { causesOfWayOut } = prepareCauses(context);
   return failing.map((result, index): Fault => {
     const instance = instances[index];
     const [project = '', name = ''] = result.instance.split('/');
@@ -58,7 +53,10 @@ function findCutOffInstances(context: CheckContext): readonly Fault[] {
       text: `${result.instance}${instance ? describePlace(instance) : ''} ${describeProblem([result])}`,
       plural,
       details: [`It gets no answer from ${enumerate(result.results.map(({ url }) => url))}.`],
-      ...(instance && { member: instance.member, possibleCauses: listCauses(instance) }),
+      ...(instance && {
+        member: instance.member,
+        possibleCauses: causesOfWayOut(instance, result.passedAtMs).map(({ thing }) => thing),
+      }),
     };
   });
 }
@@ -68,26 +66,13 @@ function describePlace(instance: InstanceFacts): string {
   return ` (${network ? `${network} ` : ''}on ${instance.member})`;
 }
 
-/** Returns a function that lists the things whose faults cut the way out of an instance. */
-function prepareCauses({ facts, findings: all, limits }: CheckContext) {
-  const findings = all.map(asConfirmed).filter(({ check }) => !limits.isOff(check));
-  const about = indexByThing(findings);
-  const paths = faultsForPaths(findings, about);
-  // The path of a bridge ends at its server, but its traffic takes the same routers.
-  const ofRouters = findings.filter(({ cuts }) => cuts === 'routers' || cuts === 'providers');
-  return (instance: InstanceFacts): readonly string[] => {
-    const ofPaths = pathsToInternet(facts, instance, paths).flatMap(({ steps }) => faultsOfCuts(steps));
-    const ofDns = instance.nics
-      .flatMap((nic) => dnsOfPort(facts, { instance, network: networkOfNic(facts, instance, nic) }))
-      .flatMap((server) => about(dnsThing(server)));
-    const outages = [...ofDns, ...ofRouters].filter(({ state }) => state === 'broken');
-    return [...new Set([...ofPaths, ...outages].map(({ thing }) => thing))];
-  };
-}
-
 const lacksResult: LacksInput = ({ isUnconfirmed, name }, { facts }) => {
   const { obstacle } = listInternetResults(facts).find(({ instance }) => instance === name) ?? {};
-  return !isUnconfirmed && obstacle?.kind === 'unread' ? 'unread' : undefined;
+  if (isUnconfirmed) return undefined;
+  const instance = instancesByName(facts).get(name);
+  // After a restart of the instance, the next round shows whether that has helped.
+  if (obstacle?.kind === 'stopped' && instance && isRunning(instance)) return 'awaited';
+  return obstacle?.kind === 'unread' ? 'unread' : undefined;
 };
 
 export const internetUnreachable = defineFault({

@@ -4,7 +4,7 @@ import { groupBy } from '../../engine/list-at.ts';
 import { describeUnmonitored, listInternetResults } from '../../model/probes/internet.ts';
 import type { Instance } from '../../protocols/lxd/api.ts';
 import { listInstances } from '../../protocols/lxd/instance-list.ts';
-import type { ProbesConfig } from '../../sources/probes/config.ts';
+import { isInstanceName, MAX_URLS_OF_INSTANCE, type ProbesConfig } from '../../sources/probes/config.ts';
 import { MAX_PROBING_INSTANCES } from '../../sources/probes/facts.ts';
 import { print } from '../print.ts';
 import { printable } from '../printable.ts';
@@ -22,6 +22,7 @@ export function parseInternetUrls(texts: readonly string[]): readonly string[] {
     throw new Error('a URL for instances must have no query, because other users of the server can see it');
   if (new Set(urls.map(({ hostname }) => hostname)).size < 2)
     throw new Error('give the URLs of two unrelated sites, so that the failure of one is no alarm');
+  if (urls.length > MAX_URLS_OF_INSTANCE) throw new Error(`give at most ${MAX_URLS_OF_INSTANCE} URLs for instances`);
   return [...new Set(urls.map(({ href }) => href))];
 }
 
@@ -50,12 +51,19 @@ export async function offerInternetProbes(
 ): Promise<NewInternetProbes | undefined> {
   const urls = givenUrls ?? (await askForUrls(discovery, prompt, old));
   if (urls.length === 0) return undefined;
-  const known = new Set(old?.targets.map(({ from }) => from));
+  const known = new Set(old?.targets.flatMap(({ from }) => from ?? []));
   const suggested = (await suggestInstances(discovery, known)).slice(0, MAX_PROBING_INSTANCES - known.size);
   const answer = await prompt.ask('Instances to send them from', printable(suggested.join(' ')) || 'none');
   const names = /^(none|no?)$/i.test(answer) ? [] : [...new Set(answer.split(/[\s,]+/).filter(Boolean))];
-  const chosen = names.filter((name) => !known.has(withProject(name)));
-  if (chosen.length === 0)
+  const added = names.filter((name) => !known.has(withProject(name)));
+  const chosen = added.filter(isInstanceName).slice(0, MAX_PROBING_INSTANCES - known.size);
+  for (const name of added.filter((other) => !chosen.includes(other))) {
+    const problem = isInstanceName(name)
+      ? `at most ${MAX_PROBING_INSTANCES} instances can have probes`
+      : 'write NAME or PROJECT/NAME';
+    print(printable(`! ${name} was not added: ${problem}.`));
+  }
+  if (added.length === 0)
     print('– No internet probe was added: each network with a running instance has one, or you chose none.');
   const passing = chosen.length > 0 ? await tryInstances(chosen, urls, discovery, old) : [];
   if (passing.length === 0) return undefined;
@@ -83,7 +91,7 @@ async function tryInstances(
 }
 
 /** One running instance for each network that has no probe yet. */
-async function suggestInstances({ access, lxd }: Discovery, known: ReadonlySet<string | undefined>) {
+async function suggestInstances({ access, lxd }: Discovery, known: ReadonlySet<string>) {
   const cluster = connectTo(access);
   const list = new Progress().attempt('instances', (signal) => listInstances(cluster, { signal, brief: true }));
   const instances = (await list.finally(() => cluster.close())) ?? [];

@@ -16,6 +16,12 @@ export const listInternetResults = (facts: FactsView): readonly InternetResult[]
 export const isProven = ({ results }: InternetResult): boolean =>
   new Set(results.filter(({ hasPassed }) => hasPassed).map(({ url }) => new URL(url).hostname)).size > 1;
 
+/** @param name `PROJECT/NAME` */
+export const reachesInternet = (facts: FactsView, name: string): boolean =>
+  listInternetResults(facts).some(
+    ({ instance, results }) => instance === name && results.some(({ failure }) => !failure),
+  );
+
 export const cannotResolve = ({ results }: InternetResult): boolean =>
   results.every(({ failure }) => failure === 'resolve');
 

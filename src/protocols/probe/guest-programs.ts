@@ -39,7 +39,8 @@ const timeoutCodes = [124, 143];
 
 function interpretWget(code: number, stderr: string): Outcome {
   if (stderr.includes('unrecognized option')) return 'unsuitable';
-  if (/HTTP\/\d|TLS error from peer|Unable to establish SSL connection/.test(stderr)) return 'answer';
+  // 8 is GNU's code for an error status, and for a redirect that it doesn't follow.
+  if (code === 8 || /HTTP\/\d|TLS error from peer|Unable to establish SSL connection/.test(stderr)) return 'answer';
   // Both programs only print this once they have an address.
   if (stderr.includes('Connecting to')) return 'connect';
   return timeoutCodes.includes(code) || /unable to resolve|bad address/.test(stderr) ? 'resolve' : 'unclear';

@@ -44,6 +44,9 @@ const tlsKeys = {
   ),
 };
 
+/** `NAME` or `PROJECT/NAME`. */
+export const isInstanceName = (text: string): boolean => /^([^\s/]+\/)?[a-z\d][a-z\d-]*$/i.test(text);
+
 const probe = z.strictObject({
   url: url.describe('`https://…`, `http://…`, `tcp://HOST:PORT` or `tls://HOST:PORT`.'),
   name: z
@@ -63,7 +66,7 @@ const probe = z.strictObject({
   family: z.enum(['ipv4', 'ipv6']).optional().describe('Only use this IP family. By default, either one is enough.'),
   from: z
     .string()
-    .regex(/^([^\s/]+\/)?[a-z\d][a-z\d-]*$/i, 'expected the name of an instance, such as web1 or PROJECT/web1')
+    .refine(isInstanceName, 'expected the name of an instance, such as web1 or PROJECT/web1')
     .transform((name) => (name.includes('/') ? name : `default/${name}`))
     .optional()
     .describe(
@@ -139,7 +142,7 @@ export function listUrlsByInstance(configs: readonly ProbeConfig[]): ReadonlyMap
   );
 }
 
-const MAX_URLS_OF_INSTANCE = 4;
+export const MAX_URLS_OF_INSTANCE = 4;
 
 function checkInstances(
   { lxd, targets }: { lxd?: unknown; targets: readonly ProbeConfig[] },

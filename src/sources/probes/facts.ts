@@ -68,6 +68,8 @@ export interface InternetResult {
   readonly results: readonly UrlResult[];
   /** The number of rounds in a row in which no URL has answered. */
   readonly failedRounds: number;
+  /** When a URL has last answered. Undefined if no running rackwatch has seen that, or stored it. */
+  readonly passedAtMs?: number | undefined;
   readonly obstacle?: Obstacle;
 }
 

@@ -11,6 +11,9 @@ const asNobody: GuestOptions = { user: 65534, group: 65534, environment: { LC_AL
 /** A round has two requests for each URL. If it takes longer, the instance was frozen, and a timeout proves nothing. */
 const MAX_ROUND_MS = 1000 * (2 * LIMIT_SECONDS + 15);
 
+/** SIGKILL and SIGTERM, as from a restart of the instance. */
+const killedCodes = [137, 143];
+
 type Attempt = Pick<UrlResult, 'failure'> | { readonly obstacle: Obstacle };
 
 /** Requests some URLs from inside one instance. */
@@ -20,6 +23,7 @@ export class InternetProbe {
   readonly urls: readonly string[];
   /** The URLs that have ever answered. */
   readonly passed = new Set<string>();
+  passedAtMs: MonotonicMs | undefined;
   readonly #exec: Pick<LxdExec, 'run' | 'readStatus'>;
   #last: InternetResult | undefined;
   #startedAtMs = Number.NEGATIVE_INFINITY;
@@ -61,6 +65,7 @@ export class InternetProbe {
       return { url, failure: attempt.failure, hasPassed: this.passed.has(url) };
     });
     if (results.some(({ failure }) => !failure)) {
+      this.passedAtMs = clock.monotonic();
       this.#last = { instance: this.instance, results, failedRounds: 0 };
       return;
     }
@@ -106,10 +111,13 @@ export class InternetProbe {
     const command = program.command(url);
     try {
       // Recording the output costs the server four times as much, so only the second attempt does that.
-      if ((await this.#exec.run(command, { ...asNobody, 'record-output': false })).code === 0) return {};
+      const first = await this.#exec.run(command, { ...asNobody, 'record-output': false });
+      if (first.code === 0 || program.interpret(first.code, '') === 'answer') return {};
       const { code, stderr } = await this.#exec.run(command, asNobody);
       const outcome = code === 0 ? 'answer' : program.interpret(code, stderr);
       if (outcome === 'unsuitable') return undefined;
+      if (outcome === 'unclear' && killedCodes.includes(code))
+        return { obstacle: { kind: 'unread', reason: 'its last request was interrupted' } };
       if (outcome === 'unclear')
         return { obstacle: { kind: 'program', reason: `its ${program.name} ends with the status ${Number(code)}` } };
       return outcome === 'answer' ? {} : { failure: outcome };

@@ -187,12 +187,27 @@ const listBasicSources = ({ facts }: CheckInput) => [
   },
 ];
 
+/** The probes that run in instances test no service. */
+function isAbsent(source: string, { setup, targets }: CheckInput): boolean {
+  const ofSource = targets.filter((target) => target.source === source);
+  if (source === 'probes' && ofSource.length === 1 && ofSource[0]?.target === 'internet') return true;
+  return sourcesOf(source).every((name) => setup?.absentSources.includes(name));
+}
+
 const listAbsentSources = (input: CheckInput, index: FaultIndex): readonly NotVerifiedItem[] =>
   listBasicSources(input)
-    .filter(({ source }) => sourcesOf(source).every((name) => input.setup?.absentSources.includes(name)))
+    .filter(({ source }) => isAbsent(source, input))
     .map((basic) => {
       const faults = index.ofSource(basic.source).filter((fault) => !hasSource(fault, input) && applies(fault, input));
-      return toItem({ ...basic, reason: 'this needs its own source' }, faults);
+      return toItem(
+        {
+          ...basic,
+          reason: input.targets.some(({ source }) => source === basic.source)
+            ? 'no probe tests a service'
+            : 'this needs its own source',
+        },
+        faults,
+      );
     });
 
 const featuresIn = (state: Feature['state'], { setup }: CheckInput): readonly Feature[] =>

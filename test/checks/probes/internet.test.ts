@@ -55,15 +55,34 @@ test('instances that fail one round apart are one critical outage, which names t
   expect(rounds).toEqual([[], [], [], ["critical: 2 instances on n can't reach the internet (p/db and p/web)"]]);
 });
 
+const failedNetwork = {
+  networks: [{ ...network({}), up: false }],
+  projects: [{ name: 'p', ownNetworks: false }],
+  failedNetworks: [{ project: 'default', name: 'n', member: 'a' }],
+};
+
 test('a known fault of the path is the cause', () => {
   const { round } = start();
-  const facts = {
-    networks: [{ ...network({}), up: false }],
-    projects: [{ name: 'p', ownNetworks: false }],
-    failedNetworks: [{ project: 'default', name: 'n', member: 'a' }],
-  };
-  const outages = [1, 2, 3, 4].map((count) => round([resultOf('db', count)], facts).outages).at(-1);
+  const outages = [1, 2, 3, 4].map((count) => round([resultOf('db', count)], failedNetwork).outages).at(-1);
   expect(outages).toEqual([expect.stringMatching(/: the network default.n/)]);
+});
+
+test('a fault of the path with which the probes have passed for a while is not the cause', () => {
+  const { round, traced } = start();
+  for (let count = 0; count < 5; count++) round([resultOf('db', 0)], failedNetwork);
+  const passedAtMs = traced.nowMs;
+  const { outages } =
+    [1, 2, 3].map((count) => round([{ ...resultOf('db', count), passedAtMs }], failedNetwork)).at(-1) ?? {};
+  expect(outages).toContainEqual(expect.stringMatching(/^warning: p.db .* can't reach the internet/));
+});
+
+test('a restart of the instance is no repair', () => {
+  const { round, traced } = start();
+  for (const count of [1, 2, 3]) round([resultOf('db', count)]);
+  for (const result of [hindered('stopped'), resultOf('db', 1)])
+    expect(round([result]).headline).toContain("can't reach");
+  round([hindered('rights')]);
+  expect(traced.evaluator.openOutages.map(({ endReason }) => endReason)).toEqual([undefined]);
 });
 
 test('a site on the same network that fails with it shares its outage', () => {

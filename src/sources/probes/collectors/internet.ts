@@ -1,4 +1,5 @@
-import { rememberNames } from '../../../engine/memory.ts';
+import { toWall, wallOffset } from '../../../engine/clock.ts';
+import { numbersIn, rememberNames } from '../../../engine/memory.ts';
 import { gauge } from '../../../engine/metric.ts';
 import type { Collector, TargetSettings } from '../../../engine/source.ts';
 import type { ProbesConfig } from '../config.ts';
@@ -14,6 +15,9 @@ const success = gauge('rackwatch_probe_internet_success', {
 /** A restart of rackwatch during an outage must not turn its probes into ones that have never passed. */
 const ANSWERED_URL = 'answered_url';
 
+/** The last answer of a failing instance decides which faults can have caused its failure. */
+const FAILING_INSTANCE = 'failing_instance';
+
 export const internet: Collector<ProbeGroup, ProbesFacts, ProbesConfig & TargetSettings> = {
   name: 'internet',
   help: 'Whether the instances in `from` reach their URLs.',
@@ -23,6 +27,8 @@ export const internet: Collector<ProbeGroup, ProbesFacts, ProbesConfig & TargetS
     const stored = memory.get(ANSWERED_URL);
     for (const probe of probes) {
       for (const url of probe.urls) if (stored.has(`${probe.instance} ${url}`)) probe.passed.add(url);
+      const [storedAtMs] = numbersIn(memory.get(FAILING_INSTANCE).get(probe.instance));
+      probe.passedAtMs ??= storedAtMs && storedAtMs - wallOffset(clock);
       // That is every second cycle, even if the cycles come a little early.
       probe.start(clock, 1.5 * config.min_age);
     }
@@ -32,7 +38,17 @@ export const internet: Collector<ProbeGroup, ProbesFacts, ProbesConfig & TargetS
       ANSWERED_URL,
       probes.flatMap(({ instance, passed }) => [...passed].map((url) => `${instance} ${url}`)),
     );
-    const all = probes.flatMap((probe) => probe.resultAt(clock.monotonic()) ?? []);
+    const all = probes.flatMap((probe) => {
+      const result = probe.resultAt(clock.monotonic());
+      return result ? { ...result, passedAtMs: probe.passedAtMs && Math.round(toWall(clock, probe.passedAtMs)) } : [];
+    });
+    const failing = all.filter(
+      ({ failedRounds, obstacle, passedAtMs }) => passedAtMs && (failedRounds > 0 || obstacle),
+    );
+    memory.set(
+      FAILING_INSTANCE,
+      failing.map(({ instance, passedAtMs }) => [instance, String(passedAtMs)]),
+    );
     for (const { instance, results } of all) {
       const [project = '', name = ''] = instance.split('/');
       for (const { failure, url } of results) emit(success, { project, name, url }, failure ? 0 : 1);

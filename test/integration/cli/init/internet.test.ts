@@ -25,4 +25,5 @@ test('it tries one instance of each network, and adds none that fails', async ()
 test.each([
   [['example.net', 'https://example.net/other'], 'two unrelated sites'],
   [['example.net', 'http://example.org/?key=secret'], 'no query'],
+  [['a.net b.net c.net d.net e.net'], 'at most 4'],
 ])('--internet %j is refused', (urls, reason) => expect(() => parseInternetUrls(urls)).toThrow(reason));

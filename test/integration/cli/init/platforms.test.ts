@@ -254,7 +254,8 @@ test.each<readonly [string, Platform, RegExp]>([
 ])('docs/%s has the commands that init prints', async (page, platform, pattern) => {
   const layers = { pools: [{ name: 'remote', driver: 'ceph' }], networks: [{ name: 'default', type: 'ovn' }] };
   const { folder, output } = await initOn({ ...platform, ...layers }, { databases: databasesOn(apiHosts) });
-  const commands = readFileSync(new URL(`../../../../docs/guides/${page}`, import.meta.url), 'utf8').match(pattern) ?? [];
+  const commands =
+    readFileSync(new URL(`../../../../docs/guides/${page}`, import.meta.url), 'utf8').match(pattern) ?? [];
   expect(commands.length).toBeGreaterThan(1);
   for (const command of commands)
     expect(output.replaceAll(`${folder}/`, '').replaceAll("'", '')).toContain(
