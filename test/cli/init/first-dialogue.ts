@@ -32,5 +32,8 @@ export const startDialogue = [
   ['Configure and start Prometheus', ''],
 ] as const;
 
-/** The last question before `init` writes its files. */
-export const sitesQuestion = ['Websites to monitor', ''] as const;
+/** The last questions before `init` writes its files. */
+export const probeDialogue = [
+  ['Websites to monitor', ''],
+  ['URLs of two unrelated sites', ''],
+] as const;

@@ -142,7 +142,7 @@ describeLab('incus ovn', () => {
       await untilAnswers();
     });
 
-    test.each(['move', 'evacuation'])('it follows the instance, and a %s raises no fault', async (work) => {
+    test.each(['move', 'evacuation'])('it follows the instance, and the %s raises no fault', async (work) => {
       const faults: unknown[] = [];
       const countRequests = async () => Number(await clients('count_requests'));
       await cause(work);

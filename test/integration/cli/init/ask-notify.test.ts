@@ -4,7 +4,7 @@ import { PassThrough } from 'node:stream';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { askUser } from '../../../../src/cli/init/prompt.ts';
 import { startPlatform } from '../../../cli/init/fake-platform.ts';
-import { firstDialogue, sitesQuestion } from '../../../cli/init/first-dialogue.ts';
+import { firstDialogue, probeDialogue } from '../../../cli/init/first-dialogue.ts';
 import { runInit } from '../../../cli/init/run-init.ts';
 
 const initWith = async (...answers: readonly string[]) => runInit({ endpoint: await startPlatform({}) }, {}, answers);
@@ -101,7 +101,7 @@ test('a terminal shows a typed answer, but not a secret or what is typed ahead',
 });
 
 test('asks the questions that the lab of the first steps answers, and no others', async () => {
-  const dialogue = [...firstDialogue('192.0.2.1:587', 'http://192.0.2.1'), sitesQuestion];
+  const dialogue = [...firstDialogue('192.0.2.1:587', 'http://192.0.2.1'), ...probeDialogue];
   const { config, output } = await initWith(...dialogue.map(([, answer]) => answer));
   const questions = output.split('\n').filter((line) => line.endsWith(': '));
   expect(questions).toEqual(dialogue.map(([question]) => expect.stringContaining(question)));

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, test } from 'vitest';
-import { sitesQuestion, startDialogue } from '../../../cli/init/first-dialogue.ts';
+import { probeDialogue, startDialogue } from '../../../cli/init/first-dialogue.ts';
 import { block, firstCommands } from '../../../docs/recipes.ts';
 import { incusLab } from '../../../support/labs/incus.ts';
 import { describeLab, run } from '../../../support/labs/lab.ts';
@@ -35,7 +35,7 @@ describeLab(['incus6', 'monitoring host', 'debian package'], () => {
           screen: await host.type(`set -e\n${firstCommands}`, [
             ...dialogue,
             ['BMC addresses', ''],
-            sitesQuestion,
+            ...probeDialogue,
             ...startDialogue,
           ]),
           cwd: '~',

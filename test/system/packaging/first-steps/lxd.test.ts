@@ -1,7 +1,7 @@
 import { realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { sitesQuestion } from '../../../cli/init/first-dialogue.ts';
+import { probeDialogue } from '../../../cli/init/first-dialogue.ts';
 import { block } from '../../../docs/recipes.ts';
 import { packInto } from '../../../packaging/checkout.ts';
 import { describeLab, run } from '../../../support/labs/lab.ts';
@@ -32,7 +32,7 @@ describeLab(['lxd', 'monitoring host'], () => {
         );
         packInto(host.home);
         await host.run(block('sh', /^sudo npm install --global/m));
-        const screen = await host.type(block('sh', /^mkdir .* rackwatch init$/m), [...dialogue, sitesQuestion]);
+        const screen = await host.type(block('sh', /^mkdir .* rackwatch init$/m), [...dialogue, ...probeDialogue]);
         // The test with Incus waits for the shipped delay.
         await host.run("echo 'limits: { InstanceDown.for: 1m }' >>rackwatch.yaml", '~/rackwatch');
         host.start(block('sh', /^rackwatch serve$/m), '~/rackwatch');

@@ -1,6 +1,6 @@
 import { copyFileSync, cpSync } from 'node:fs';
 import { expect, onTestFinished } from 'vitest';
-import { sitesQuestion, startDialogue } from '../../../cli/init/first-dialogue.ts';
+import { probeDialogue, startDialogue } from '../../../cli/init/first-dialogue.ts';
 import { block, firstCommands } from '../../../docs/recipes.ts';
 import { run, until } from '../../../support/labs/lab.ts';
 import { fetchText } from '../../../support/page-files.ts';
@@ -30,7 +30,7 @@ export async function restoreOnNewHost({ host: old, login, network, tree }: Inst
   ];
   const screen = await host.type(`set -e\n${steps.join('\n')}`, [
     ['BMC addresses', ''],
-    sitesQuestion,
+    ...probeDialogue,
     ...startDialogue,
   ]);
   expect(await host.asRoot('id -u rackwatch')).not.toBe(await old.asRoot('id -u rackwatch'));

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { parseDocument } from 'yaml';
-import { PASSWORD, readLogin, sitesQuestion, startDialogue, TOPIC } from '../../../cli/init/first-dialogue.ts';
+import { PASSWORD, probeDialogue, readLogin, startDialogue, TOPIC } from '../../../cli/init/first-dialogue.ts';
 import { adapt, block, firstCommands } from '../../../docs/recipes.ts';
 import { openHttpSink } from '../../../support/labs/http-sink.ts';
 import { describeLab, run, until } from '../../../support/labs/lab.ts';
@@ -28,7 +28,7 @@ const dialogue = [
   ['Require a login', ''],
   ['Probe the TCP ports', ''],
   ['Send the weekly report', ''],
-  sitesQuestion,
+  ...probeDialogue,
   ...startDialogue,
 ] as const;
 
@@ -159,7 +159,7 @@ describeLab(['lxd', 'monitoring host', 'debian package'], () => {
       const readPid = () => host.asRoot('systemctl show -P MainPID rackwatch');
       const pid = await readPid();
       const interrupted = host.type('sudo rackwatch init', [
-        sitesQuestion,
+        ...probeDialogue,
         startDialogue[0],
         [startDialogue[1][0], '\x03'],
       ]);
