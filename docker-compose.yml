@@ -46,7 +46,7 @@ x-configuration: &configuration
 # proxy.
 x-prometheus: &prometheus
   <<: *contained
-  image: prom/prometheus:v3.5.3
+  image: prom/prometheus:v3.5.5
   user: "65534:65534"
   mem_limit: ${PROMETHEUS_MEMORY:-2g}
 

@@ -34,7 +34,6 @@ jobs:
     runs-on: ubuntu-latest
     permissions:
       contents: write
-      id-token: write # npm's provenance
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
@@ -51,19 +50,28 @@ jobs:
         env:
           DEBFULLNAME: ${{ github.repository_owner }}
           DEBEMAIL: ${{ github.repository_owner }}@users.noreply.github.com
-      # npm rejects provenance if `repository` of the package does not match.
-      - run: npm pkg set "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
       - run: npm sbom --omit dev --sbom-format cyclonedx >out/rackwatch.cdx.json
-      # The token belongs to the registry in the npm configuration.
-      - run: |
-          registry=$(npm config get registry)
-          npm config set "${registry#https:}:_authToken" "$NODE_AUTH_TOKEN"
-          npm publish --provenance --access public
-        env:
-          NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}
       - run: npx tsx packaging/changelog.ts notes | gh release create "$GITHUB_REF_NAME" --notes-file - out/*
         env:
           GH_TOKEN: ${{ github.token }}
+
+  # A job of its own, so that a refusal by npm blocks nothing else, and can be repeated alone.
+  npm:
+    needs: packages
+    runs-on: ubuntu-latest
+    permissions:
+      contents: read
+      id-token: write # trusted publishing, which needs npm 11.5.1 or newer
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+          check-latest: true
+      - run: npm ci
+      # npm rejects the package if its `repository` is not the trusted one.
+      - run: npm pkg set "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
+      - run: npm publish --provenance --access public
 
   image:
     needs: test
