@@ -33,8 +33,9 @@ describe.each(['5.0.2', '5.21.7', '6.9'])('the failed operations of LXD %s', (re
     expect(late.failures.filter(({ entity }) => entity?.name === 'new')).toMatchObject([{ isNew: false }]);
   });
 
-  test('keep neither the arguments nor the environment of a command', () => {
-    expect(journal.failures.map(({ error }) => error)).toContain('Command not found');
+  test('list no failed command, and keep neither its arguments nor its environment', () => {
+    expect(journal.failures.map(({ error }) => error)).not.toContain('Command not found');
+    expect(JSON.stringify(events)).toContain('Command not found');
     expect(JSON.stringify(events)).not.toMatch(/secret|PATH/);
   });
 });
