@@ -87,7 +87,7 @@ test('a healthy cluster', async () => {
   }
   expect(text).toMatch(/^lxd +abydos +yes +5\.21\.4 /m);
   expect(text).toMatch(
-    /^OK: every configured target was reached and read; 5 items are not verified\. Not configured: probes\.\n/,
+    /^OK: every configured target was reached and read; 6 items are not verified\. Not configured: probes\.\n/,
   );
   expect(report.not_configured).toMatchObject([{ source: 'probes' }]);
   // The simulated rack has one switch, no RPKI, and boards that report little.

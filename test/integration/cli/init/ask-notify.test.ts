@@ -101,7 +101,7 @@ test('a terminal shows a typed answer, but not a secret or what is typed ahead',
 });
 
 test('asks the questions that the lab of the first steps answers, and no others', async () => {
-  const dialogue = [...firstDialogue('192.0.2.1:587', 'http://192.0.2.1'), ...probeDialogue];
+  const dialogue = [...firstDialogue('192.0.2.1:587', 'http://192.0.2.1'), probeDialogue[0]];
   const { config, output } = await initWith(...dialogue.map(([, answer]) => answer));
   const questions = output.split('\n').filter((line) => line.endsWith(': '));
   expect(questions).toEqual(dialogue.map(([question]) => expect.stringContaining(question)));

@@ -16,6 +16,9 @@ const ALL_RESTARTS = [RESTART, 'systemctl restart prometheus-alertmanager', 'sys
 /** Ends with Enter for the address, the login, probes, the weekly report, the BMCs and the web sites. */
 const withNtfy = ['ntfy', 'https://192.0.2.1/hunter2', '', '', '', '', '', '', '', ''];
 
+/** Only a person is asked for the URLs of the internet probe. */
+const atTerminal = [...withNtfy, ''];
+
 async function initOn(host: Host, options: CliOptions, answers?: readonly string[], isTerminal = false) {
   const readEtc = () =>
     listFiles(join(host.root, 'etc')).map((path) => path + readFileSync(join(host.root, 'etc', path), 'utf8'));
@@ -27,8 +30,8 @@ async function initOn(host: Host, options: CliOptions, answers?: readonly string
 test.each([
   ['--yes', undefined, false],
   ['surplus lines of a pipe', [...withNtfy, 'y', 'y', '', ''], false],
-  ['the end of the input', withNtfy, true],
-  ['a no', [...withNtfy, 'n'], true],
+  ['the end of the input', atTerminal, true],
+  ['a no', [...atTerminal, 'n'], true],
 ])('%s: nothing starts, and the open ports are named', async (_name, answers, isTerminal) => {
   const host = createHost();
   const { code, config, hasWritten, output } = await initOn(host, {}, answers, isTerminal);
@@ -40,7 +43,7 @@ test.each([
 
 test('Enter accepts probes, the report and the services, and the password is last after a failure', async () => {
   const host = createHost();
-  const { code, config, hasWritten, output } = await initOn(host, {}, [...withNtfy, '', ''], true);
+  const { code, config, hasWritten, output } = await initOn(host, {}, [...atTerminal, '', ''], true);
   expect([code, hasWritten, host.changes]).toEqual([1, true, ALL_RESTARTS]);
   expect(config).toMatchObject({
     links: { alertmanager: 'http://127.0.0.1:9093' },
@@ -53,7 +56,7 @@ test('Enter accepts probes, the report and the services, and the password is las
 
 test('the pages start without Prometheus', async () => {
   const host = createHost();
-  const { code, hasWritten } = await initOn(host, {}, [...withNtfy, '', 'n'], true);
+  const { code, hasWritten } = await initOn(host, {}, [...atTerminal, '', 'n'], true);
   expect([code, hasWritten, host.changes]).toEqual([0, false, [RESTART]]);
 });
 
@@ -82,7 +85,7 @@ test.each([
   for (const start of [true, false]) {
     const host = createHost();
     host.write(path, text);
-    const { code, hasWritten, output } = await initOn(host, { start }, [...withNtfy, '', ''], true);
+    const { code, hasWritten, output } = await initOn(host, { start }, [...atTerminal, '', ''], true);
     expect([code, hasWritten, host.changes]).toEqual([start ? 1 : 0, false, [RESTART]]);
     expect(output).toMatch(reason);
     expect(output).toMatch(/docker compose.*configure --for existing/s);
@@ -129,7 +132,7 @@ test.each([
   const host = createHost();
   writeFileSync(join(host.root, 'var/lib/dpkg/status'), '');
   Object.assign(host.outputs, { stat: group, id: 'rackwatch' });
-  await initOn(host, {}, [...withNtfy, '', answer], true);
+  await initOn(host, {}, [...atTerminal, '', answer], true);
   expect(host.changes).toEqual(changes);
 });
 
