@@ -77,7 +77,7 @@ const lacksResult: LacksInput = ({ isUnconfirmed, name }, { facts }) => {
 
 export const internetUnreachable = defineFault({
   name: 'InternetUnreachable',
-  action: 'Check the routes, DNS, forwarding, NAT and firewall on the way out of NAME',
+  action: 'Check the routes, DNS, forwarding, NAT, firewall and any proxy on the way out of NAME',
   inputs: ['internet-probe'],
   metrics: ['rackwatch_probe_internet_success'],
   delays: [untilThirdRound],

@@ -56,7 +56,9 @@ function summarize(page: Page, rows: readonly ProbeRow[]) {
         <Link to="instances">{describeLostInstances(cutOff)}, but no probe detects this</Link>
       ),
       unreached.length > 0 && `${unreached.length} not reachable from here`,
-      settings && `probed from the rackwatch host, at most every ${formatDuration(settings.min_age)}`,
+      settings &&
+        rows.length > 0 &&
+        `probed from the rackwatch host, at most every ${formatDuration(settings.min_age)}`,
     ],
   };
 }

@@ -284,7 +284,7 @@ function describeCluster(
   if (targets.length === 0) return only('Nothing is watched.');
   const accepted = describeAcceptedOutages(verdict.acceptedOutages);
   if (verdict.state === 'ok') {
-    const waiting = describeWaiting(verdict.availability, verdict.acceptedOutages);
+    const waiting = describeWaiting(verdict.availability, verdict.acceptedOutages, input.facts);
     return only(describeWithoutFaults(input, listUnjudgedAlerts(input, verdict.notVerified), [accepted, waiting]));
   }
   const add = (text: string, clause: string | undefined) => (clause ? `${text} ${capitalized(clause)}.` : text);

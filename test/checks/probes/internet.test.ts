@@ -46,7 +46,7 @@ test.each([
   const { round } = start();
   const rounds = [1, 2, 3].map((count) => round([resultOf('db', count, { failure })]));
   expect(rounds.map(({ outages }) => outages)).toEqual([[], [], [`warning: ${title}`]]);
-  expect(rounds[0]?.headline).toBe('Waiting for p/db to be usable again.');
+  expect(rounds[0]?.headline).toBe('Waiting for p/db to reach the internet.');
 });
 
 test('instances that fail one round apart are one critical outage, which names their network', () => {
