@@ -61,6 +61,10 @@ export async function openInbox(options: Options): Promise<Inbox> {
   let remainingRefusals = 0;
   let refused = 0;
   const smtp = mailServer(options, mails);
+  // An Alertmanager that is stopped during a TLS handshake resets its connection.
+  smtp.on('error', (error: NodeJS.ErrnoException) => {
+    if (error.code !== 'ECONNRESET') throw error;
+  });
   const http = createServer((request, response) => {
     const chunks: Buffer[] = [];
     request.on('data', (chunk: Buffer) => chunks.push(chunk));
