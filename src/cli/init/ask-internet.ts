@@ -4,7 +4,7 @@ import { groupBy } from '../../engine/list-at.ts';
 import { describeUnmonitored, listInternetResults } from '../../model/probes/internet.ts';
 import type { Instance } from '../../protocols/lxd/api.ts';
 import { listInstances } from '../../protocols/lxd/instance-list.ts';
-import { isInstanceName, MAX_URLS_OF_INSTANCE, type ProbesConfig } from '../../sources/probes/config.ts';
+import { isInstanceName, MAX_URLS_OF_INSTANCE, type ProbesConfig, withProject } from '../../sources/probes/config.ts';
 import { MAX_PROBING_INSTANCES } from '../../sources/probes/facts.ts';
 import { print } from '../print.ts';
 import { printable } from '../printable.ts';
@@ -69,8 +69,6 @@ export async function offerInternetProbes(
   if (passing.length === 0) return undefined;
   return { targets: passing.flatMap((from) => urls.map((url) => ({ url, from }))), needsAccess: !old?.lxd };
 }
-
-const withProject = (name: string): string => (name.includes('/') ? name : `default/${name}`);
 
 async function tryInstances(
   names: readonly string[],

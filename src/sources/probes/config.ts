@@ -47,6 +47,8 @@ const tlsKeys = {
 /** `NAME` or `PROJECT/NAME`. */
 export const isInstanceName = (text: string): boolean => /^([^\s/]+\/)?[a-z\d][a-z\d-]*$/i.test(text);
 
+export const withProject = (name: string): string => (name.includes('/') ? name : `default/${name}`);
+
 const probe = z.strictObject({
   url: url.describe('`https://…`, `http://…`, `tcp://HOST:PORT` or `tls://HOST:PORT`.'),
   name: z
@@ -67,7 +69,7 @@ const probe = z.strictObject({
   from: z
     .string()
     .refine(isInstanceName, 'expected the name of an instance, such as web1 or PROJECT/web1')
-    .transform((name) => (name.includes('/') ? name : `default/${name}`))
+    .transform(withProject)
     .optional()
     .describe(
       'Instance whose way to the internet is tested with this URL: `web1` or `PROJECT/web1`. Each needs two URLs.',
