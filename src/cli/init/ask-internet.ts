@@ -5,7 +5,7 @@ import { describeUnmonitored, listInternetResults } from '../../model/probes/int
 import type { Instance } from '../../protocols/lxd/api.ts';
 import { listInstances } from '../../protocols/lxd/instance-list.ts';
 import { isInstanceName, MAX_URLS_OF_INSTANCE, type ProbesConfig, withProject } from '../../sources/probes/config.ts';
-import { MAX_PROBING_INSTANCES } from '../../sources/probes/facts.ts';
+import { areOfSeveralHosts, MAX_PROBING_INSTANCES } from '../../sources/probes/facts.ts';
 import { print } from '../print.ts';
 import { printable } from '../printable.ts';
 import { connectTo } from './lxd-access.ts';
@@ -20,7 +20,7 @@ export function parseInternetUrls(texts: readonly string[]): readonly string[] {
   const urls = parseSites(texts).map((site) => site.at(-1) as URL);
   if (urls.some(({ hash, search }) => hash || search))
     throw new Error('a URL for instances must have no query, because other users of the server can see it');
-  if (new Set(urls.map(({ hostname }) => hostname)).size < 2)
+  if (!areOfSeveralHosts(urls))
     throw new Error('give the URLs of two unrelated sites, so that the failure of one is no alarm');
   if (urls.length > MAX_URLS_OF_INSTANCE) throw new Error(`give at most ${MAX_URLS_OF_INSTANCE} URLs for instances`);
   return [...new Set(urls.map(({ href }) => href))];

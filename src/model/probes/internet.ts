@@ -1,6 +1,13 @@
 import type { FactsView } from '../../engine/insight.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
-import { type InternetResult, type Obstacle, probesFacts, type UrlResult } from '../../sources/probes/facts.ts';
+import {
+  areOfSeveralHosts,
+  INTERNET_TARGET,
+  type InternetResult,
+  type Obstacle,
+  probesFacts,
+  type UrlResult,
+} from '../../sources/probes/facts.ts';
 import { isRunning } from '../cluster-view.ts';
 import { knownInstances } from '../instances/index-of-instances.ts';
 import { currentList } from '../known-list.ts';
@@ -12,15 +19,20 @@ import type { NotVerified } from '../watching/not-verified/item.ts';
 export const listInternetResults = (facts: FactsView): readonly InternetResult[] =>
   currentList(facts, probesFacts, 'internet');
 
-/** One site alone can fail by itself, and a URL that has never answered may be misspelled. */
+/** A URL that has never answered doesn't count, because it may be misspelled. */
 export const isProven = ({ results }: InternetResult): boolean =>
-  new Set(results.filter(({ hasPassed }) => hasPassed).map(({ url }) => new URL(url).hostname)).size > 1;
+  areOfSeveralHosts(results.filter(({ hasPassed }) => hasPassed).map(({ url }) => url));
 
 /** @param name `PROJECT/NAME` */
 export const reachesInternet = (facts: FactsView, name: string): boolean =>
   listInternetResults(facts).some(
     ({ instance, results }) => instance === name && results.some(({ failure }) => !failure),
   );
+
+export function probesOnlyInternet(facts: FactsView): boolean {
+  const targets = facts.reachability(probesFacts);
+  return targets.length > 0 && targets.every(({ target }) => target === INTERNET_TARGET);
+}
 
 export const cannotResolve = ({ results }: InternetResult): boolean =>
   results.every(({ failure }) => failure === 'resolve');
@@ -61,7 +73,7 @@ const notSetUp: NotVerified = {
 };
 
 export function internetNotVerified(facts: FactsView): readonly NotVerified[] {
-  if (!facts.reachability(probesFacts).some(({ target }) => target === 'internet'))
+  if (!facts.reachability(probesFacts).some(({ target }) => target === INTERNET_TARGET))
     return knownInstances(facts)?.some((instance) => isRunning(instance) && instance.nics.length > 0) ? [notSetUp] : [];
   return listInternetResults(facts).flatMap((result) => {
     const reason = describeUnmonitored(result);

@@ -8,7 +8,7 @@ import { groupBy } from '../../engine/list-at.ts';
 import { plainText } from '../../engine/plain-text.ts';
 import { normalizeHost } from '../../protocols/address.ts';
 import { describeInvalidUrl, WebUrl } from '../../protocols/http/web-url.ts';
-import { MAX_PROBES, MAX_PROBING_INSTANCES, type Protocol } from './facts.ts';
+import { areOfSeveralHosts, MAX_PROBES, MAX_PROBING_INSTANCES, type Protocol } from './facts.ts';
 
 const isSocketUrl = (text: string): boolean => /^(tcp|tls):\/\/[^/?#@]+:[1-9]\d*\/?$/i.test(text) && URL.canParse(text);
 
@@ -159,7 +159,7 @@ function checkInstances(
     report(['targets'], `probes run in more than ${MAX_PROBING_INSTANCES} instances`);
   for (const [instance, urls] of urlsByInstance) {
     const path = ['targets', targets.findIndex(({ from }) => from === instance), 'from'];
-    if (new Set(urls.map((url) => new URL(url).hostname)).size < 2)
+    if (!areOfSeveralHosts(urls))
       report(
         path,
         `${instance} needs a second probe with an unrelated host, so that the failure of one site is no alarm`,

@@ -73,6 +73,13 @@ export interface InternetResult {
   readonly obstacle?: Obstacle;
 }
 
+/** One site alone can fail by itself, so an instance needs URLs of at least two. */
+export const areOfSeveralHosts = (urls: readonly (string | URL)[]): boolean =>
+  new Set(urls.map((url) => new URL(url).hostname)).size > 1;
+
+/** The target of all probes that run in instances. */
+export const INTERNET_TARGET = 'internet';
+
 export interface ProbesFacts {
   readonly internet: readonly InternetResult[];
   readonly results: readonly ProbeResult[];

@@ -8,7 +8,7 @@ import { type Network, systemNetwork } from '../../protocols/probe/network.ts';
 import { internet, waitForRounds } from './collectors/internet.ts';
 import { type ProbeGroup, results, shareOf } from './collectors/results.ts';
 import { listUrlsByInstance, type ProbesConfig, probesConfig } from './config.ts';
-import type { ProbesFacts, ProbeTarget } from './facts.ts';
+import { INTERNET_TARGET, type ProbesFacts, type ProbeTarget } from './facts.ts';
 import { InternetProbe } from './internet-probe.ts';
 import { Probe, type Send } from './probe.ts';
 import { planConfigured, planDerived } from './requests.ts';
@@ -86,7 +86,7 @@ function openInternetProbes(config: ProbesConfig, send: Send) {
   });
   const client = { probes: [], send, fromInstances };
   return {
-    target: { name: 'internet', scope: 'internet', background: true, client },
+    target: { name: INTERNET_TARGET, scope: 'internet', background: true, client },
     async close() {
       // Only a request that has ended can delete its output on the server.
       await waitForRounds(fromInstances, 1000 * (2 * LIMIT_SECONDS + 1));

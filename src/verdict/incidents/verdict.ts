@@ -26,7 +26,8 @@ import { WorkScope } from '../silences/planned-work/work-scope.ts';
 import { describeWithoutFaults, listUnjudgedAlerts } from '../text/caveats.ts';
 import { describeLostInstances } from '../text/description.ts';
 import { describeAcceptedOutages, describeIncidents, describeUnreadLayers, stateWord } from '../text/headline.ts';
-import { listAllNotVerified, type NotVerifiedItem } from '../text/not-verified.ts';
+import type { NotVerifiedItem } from '../text/not-verified/item.ts';
+import { listAllNotVerified } from '../text/not-verified.ts';
 import { describeWaiting } from '../text/waiting.ts';
 import { groupIncidents, type Incident, isOfCluster, listIncidents } from './incidents.ts';
 import { type Availability, conditionsOfInstances, isLostInstance, listAvailability } from './states/availability.ts';
@@ -154,7 +155,7 @@ export function computeVerdict(
   return {
     state,
     isMaintenance,
-    ...describeCluster({ state, isMaintenance, groups, acceptedOutages, availability, notVerified }, input),
+    ...describeCluster({ state, isMaintenance, groups, acceptedOutages, availability, notVerified }, findings, input),
     sinceMs: startOfState(state, groups) ?? (previous?.state === state ? previous.sinceMs : nowMs),
     atMs: nowMs,
     incidents,
@@ -277,6 +278,7 @@ function describeFaults(summary: Summary, incidents: readonly Incident[]): Texts
 
 function describeCluster(
   verdict: Summary & Pick<Verdict, 'groups' | 'acceptedOutages' | 'availability' | 'notVerified'>,
+  findings: readonly DatedFinding[],
   input: CheckInput,
 ): Texts {
   const { layers, targets } = input;
@@ -284,7 +286,7 @@ function describeCluster(
   if (targets.length === 0) return only('Nothing is watched.');
   const accepted = describeAcceptedOutages(verdict.acceptedOutages);
   if (verdict.state === 'ok') {
-    const waiting = describeWaiting(verdict.availability, verdict.acceptedOutages, input.facts);
+    const waiting = describeWaiting(verdict.availability, verdict.acceptedOutages, findings);
     return only(describeWithoutFaults(input, listUnjudgedAlerts(input, verdict.notVerified), [accepted, waiting]));
   }
   const add = (text: string, clause: string | undefined) => (clause ? `${text} ${capitalized(clause)}.` : text);

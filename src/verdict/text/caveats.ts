@@ -6,7 +6,7 @@ import { faultsByName } from '../../checks/index.ts';
 import { plainText } from '../../engine/plain-text.ts';
 import type { ActiveAlert } from '../../model/watching/delivery.ts';
 import { describeUnreadLayers } from './headline.ts';
-import type { NotVerifiedItem } from './not-verified.ts';
+import type { NotVerifiedItem } from './not-verified/item.ts';
 
 const MAX_SUMMARY_LENGTH = 160;
 

@@ -1,6 +1,4 @@
-import { enumerate, titleOf } from '../../checks/framework/finding.ts';
-import type { FactsView } from '../../engine/insight.ts';
-import { listInternetResults } from '../../model/probes/internet.ts';
+import { enumerate, type Finding, titleOf } from '../../checks/framework/finding.ts';
 import type { Incident } from '../incidents/incidents.ts';
 import type { Availability } from '../incidents/states/availability.ts';
 
@@ -19,7 +17,7 @@ const hasStopped = ({ faults, kind }: Availability): boolean =>
 export function describeWaiting(
   availability: readonly Availability[],
   acceptedOutages: readonly Incident[],
-  facts: FactsView,
+  findings: readonly Finding[],
 ): string | undefined {
   const named = new Set(acceptedOutages.flatMap(({ losses }) => losses));
   const down = availability.filter((entry) => isDown(entry) && !named.has(entry));
@@ -30,9 +28,7 @@ export function describeWaiting(
     services.flatMap(({ faults = [] }) => faults.flatMap(({ affects = [] }) => affects.map(({ name }) => name))),
   );
   const unusable = instances.filter((entry) => !hasStopped(entry) && !serving.has(entry.name));
-  const offline = new Set(
-    listInternetResults(facts).flatMap(({ failedRounds, instance }) => (failedRounds > 0 ? instance : [])),
-  );
+  const offline = new Set(findings.filter(({ check }) => check === 'InternetUnreachable').map(({ name }) => name));
   const clauses = [
     waitFor(instances.filter(hasStopped).map(titleOf), 'run again'),
     waitFor(unusable.filter(({ name }) => offline.has(name)).map(titleOf), 'reach the internet'),

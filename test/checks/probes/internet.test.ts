@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { rowsOf } from '../../ui/render.ts';
+import { observe } from '../../verdict/events/observing.ts';
 import { guest, network } from '../../verdict/guests.ts';
 import { lxd } from '../../verdict/small-cluster.ts';
 import { checkedTrace } from '../../verdict/trace/trace.ts';
@@ -137,4 +139,29 @@ test('without such a probe, "What is not monitored" gives the command and the he
       remedy: expect.stringMatching(/rackwatch init --internet.*heartbeat/),
     }),
   );
+});
+
+const withRounds = (failedRounds: number, instance: object = db) => ({
+  ...lxd({ instances: [instance] }),
+  probes: [{ target: 'internet', facts: { internet: [resultOf('db', failedRounds)] } }],
+});
+
+test('the Probes page only shows a fault once the check has confirmed it', () => {
+  const { read } = observe();
+  const rowAfter = (...args: Parameters<typeof withRounds>) =>
+    String(rowsOf(read(withRounds(...args)).page('/probes'), 'From instances to the internet'));
+  expect(rowAfter(0)).toMatch(/\bup\b/);
+  for (const count of [1, 2]) expect(rowAfter(count)).toContain('no answer, not confirmed yet');
+  expect(rowAfter(3)).toContain('no internet');
+  expect(rowAfter(3, { ...db, state: 'stopped' })).not.toMatch(/no internet|\bup\b/);
+});
+
+test('probes in instances alone test no service', () => {
+  const listReasons = (probes: readonly object[]) =>
+    observe()
+      .read({ ...withRounds(0), probes } as never)
+      .verdict.notVerified.map(({ reason }) => reason);
+  const { probes } = withRounds(0);
+  expect(listReasons(probes)).toContain('no probe tests a service');
+  expect(listReasons([...probes, ...cluster().probes])).not.toContain('no probe tests a service');
 });
