@@ -61,13 +61,10 @@ install_for() {
 
 # use_node VERSION: downloads that Node, and puts it first in the PATH.
 use_node() {
-  local folder=$work/node-$1 package
-  package=node-linux-$(node -p process.arch)
   # Some labs run Node as another user.
-  chmod a+x "$work" && mkdir "$folder" && echo '{}' >"$folder/package.json"
-  # With --prefix, npm would ignore its global configuration, such as a mirror.
-  step "Node $1" env -C "$folder" npm install --no-audit --no-fund "$package@$1" || return
-  PATH=$folder/node_modules/$package/bin:$PATH
+  chmod a+x "$work"
+  step "Node $1" .ci/install-node.sh "$1" "$work/node-$1" || return
+  PATH=$work/node-$1/bin:$PATH
 }
 
 # test_short_tier [ARGUMENT…]: the arguments go to Vitest.

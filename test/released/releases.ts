@@ -8,8 +8,7 @@ const folder = fileURLToPath(new URL('.', import.meta.url));
 /** The released commits. `record.ts` has written a folder for each. */
 export const releases = readdirSync(folder).filter((name) => /^[0-9a-f]{7}$/.test(name));
 
-/** 0.8.0 */
-export const LATEST_RELEASE = '879977a';
+export const LATEST_RELEASE: string = JSON.parse(readFileSync(`${folder}latest.json`, 'utf8')).commit;
 
 export const pathOf = (release: string, file: string): string => `${folder}${release}/${file}`;
 export const read = (release: string, file: string): string => readFileSync(pathOf(release, file), 'utf8');

@@ -165,11 +165,11 @@ async function measurePage(reportResult, rackwatch, count, scrapeMs) {
 }
 
 /**
- * A dead member is silent until its reads time out, so this uses the shipped settings. For forty members, it uses
+ * A dead member is silent until its reads time out, so this uses the shipped settings. Above twenty members, it uses
  * those that docs/comparison.md recommends.
  */
 async function measureDeath(reportResult, rack, members) {
-  const isLarge = members >= 40;
+  const isLarge = members > 20;
   const intervalMs = scaled(isLarge ? 30_000 : 15_000, 1000);
   const rackwatch = await serve(rack.config, { patient: false, isLarge });
   try {

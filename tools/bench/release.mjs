@@ -1,12 +1,12 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { labRoot } from './exporters.mjs';
 
 export const root = join(import.meta.dirname, '../..');
 
 /** The release that the benchmarks compare with. */
-export const LATEST_RELEASE = { version: '0.8.0', commit: '879977a' };
+export const LATEST_RELEASE = JSON.parse(readFileSync(join(root, 'test/released/latest.json'), 'utf8'));
 
 /**
  * Builds a release once for each run, with the dependencies of this checkout. Returns its folder, or undefined if the history of the

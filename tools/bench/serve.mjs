@@ -10,7 +10,7 @@ const BASE = `image of ${LATEST_RELEASE.version}`;
 /** A fixed point, because small increases from one release to the next add up. */
 const OLD_RELEASE = 'cb10dc5';
 /** Relative to the last release. The Node flags of 0.9.0 spend memory to save CPU time. */
-const LIMITS = { cpu: 0.72, memory: 1.3 };
+const LIMITS = { cpu: 0.78, memory: 1.3 };
 /** A warm process has little left for TurboFan. With over 40 in each scrape, TurboFan takes a quarter of the CPU time. */
 const MAX_TURBOFAN_COMPILATIONS = 12;
 

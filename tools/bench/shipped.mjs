@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './release.mjs';
 
@@ -11,12 +11,9 @@ export const nodeVersionOfImage = () =>
 
 /** Downloads a version of Node once, and returns the path of its program. download.mjs calls it before the isolation. */
 export function installNode(version) {
-  const [folder, name] = [join(root, 'node_modules/.cache', `node-${version}`), `node-linux-${process.arch}`];
-  const program = join(folder, 'node_modules', name, 'bin/node');
-  if (existsSync(program)) return program;
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, 'package.json'), '{}');
-  execFileSync('npm', ['install', '--no-audit', '--no-fund', `${name}@${version}`], { cwd: folder });
+  const folder = join(root, 'node_modules/.cache', `node-${version}`);
+  const program = join(folder, 'bin/node');
+  if (!existsSync(program)) execFileSync(join(root, '.ci/install-node.sh'), [version, folder]);
   return program;
 }
 

@@ -45,6 +45,7 @@ export function createCheckout() {
   for (const file of [
     '.ci/run',
     '.ci/steps.sh',
+    '.ci/install-node.sh',
     '.ci/release.sh',
     '.ci/release-record.sh',
     '.gitignore',
