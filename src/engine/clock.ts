@@ -55,3 +55,6 @@ export function waitAtMost<T>(work: Promise<T>, ms: number): Promise<T | undefin
     work.then(resolve, reject).finally(() => clearTimeout(timer));
   });
 }
+
+/** Converts a time from before a step of the wall clock to the new clock. */
+export type ShiftTime = (atMs: number) => number;

@@ -3,6 +3,7 @@ import type { CheckInput } from '../checks/framework/check.ts';
 import type { DatedFinding, FindingId } from '../checks/framework/finding.ts';
 import { listSplitThings } from '../checks/hardware/servers.ts';
 import { findFaults } from '../checks/index.ts';
+import type { ShiftTime } from '../engine/clock.ts';
 import { type FactsView, factsView } from '../engine/insight.ts';
 import type { Emit } from '../engine/metric.ts';
 import { exposedTexts } from '../engine/snapshot.ts';
@@ -97,9 +98,14 @@ export class Evaluator {
   /** Keeps all ages as they are after a step of the wall clock. The start times are shown and stored, so they are wall times. */
   followClock(stepMs: number): void {
     this.#state &&= shiftState(this.#state, stepMs);
-    this.#stores.expectations.followClock(stepMs);
-    this.#stores.events.followClock(stepMs);
-    if (this.#latest) shiftEstablished(this.#established, this.#latest.input.facts, stepMs);
+    if (this.#latest) {
+      const { facts, nowMs } = this.#latest.input;
+      // A later time was stored by an earlier process, whose clock was right.
+      const shift: ShiftTime = (atMs) => (atMs > nowMs ? atMs : Math.round(atMs + stepMs));
+      this.#stores.expectations.followClock(shift);
+      this.#stores.events.followClock(shift);
+      shiftEstablished(this.#established, facts, shift);
+    }
     this.records.followClock(stepMs);
   }
 

@@ -1,5 +1,6 @@
 import type { Logger } from 'pino';
 import type { DatedFinding } from '../../checks/framework/finding.ts';
+import type { ShiftTime } from '../../engine/clock.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import type { SystemEvent } from '../../model/events/event.ts';
 import { trackFailedStarts, withFailedStarts } from '../../model/events/failed-starts.ts';
@@ -53,11 +54,11 @@ export class EventList {
   }
 
   /** The other times are from the clocks of the monitored systems. */
-  followClock(stepMs: number): void {
+  followClock(shiftTime: ShiftTime): void {
     const shift = <R extends InstanceRecord>(records: readonly R[]) =>
       records.length === 0
         ? records
-        : records.map((record) => ({ ...record, noticedAtMs: record.noticedAtMs + stepMs }));
+        : records.map((record) => ({ ...record, noticedAtMs: shiftTime(record.noticedAtMs) }));
     this.#state = { ...this.#state, stops: shift(this.#state.stops), failedStarts: shift(this.#state.failedStarts) };
   }
 

@@ -1,4 +1,5 @@
 import type { CheckInput } from '../../checks/framework/check.ts';
+import type { ShiftTime } from '../../engine/clock.ts';
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { type Memory, rememberNames } from '../../engine/memory.ts';
 import { isRunning } from '../../model/cluster-view.ts';
@@ -81,12 +82,10 @@ export function learnEstablished(memory: Memory, observed: CheckInput, work: rea
 }
 
 /** After a step of the wall clock, stops and things that are not established yet keep their ages. */
-export function shiftEstablished(memory: Memory, facts: FactsView, stepMs: number): void {
-  new StopMemory(memory).followClock(facts, stepMs);
+export function shiftEstablished(memory: Memory, facts: FactsView, shiftTime: ShiftTime): void {
+  new StopMemory(memory).followClock(facts, shiftTime);
   const shift = (entry: Entry): Entry =>
-    entry.isEstablished || entry.sinceMs === undefined
-      ? entry
-      : { ...entry, sinceMs: Math.round(entry.sinceMs + stepMs) };
+    entry.isEstablished || entry.sinceMs === undefined ? entry : { ...entry, sinceMs: shiftTime(entry.sinceMs) };
   writeEntries(memory, new Map([...readEntries(memory)].map(([name, entry]) => [name, shift(entry)])));
 }
 

@@ -1,7 +1,7 @@
 import type { Logger } from 'pino';
 import { disk } from '../../archive/disk.ts';
 import type { ExpectationsConfig } from '../../config/expectations.ts';
-import type { Clock } from '../../engine/clock.ts';
+import type { Clock, ShiftTime } from '../../engine/clock.ts';
 import { describeError } from '../../engine/errors.ts';
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { type Emit, gauge } from '../../engine/metric.ts';
@@ -90,11 +90,11 @@ export class Expectations {
   }
 
   /** Keeps the age of each absence after a step of the wall clock. */
-  followClock(stepMs: number): void {
+  followClock(shiftTime: ShiftTime): void {
     const { memory } = this.#learner;
     for (const { missingSinceMs = 0, ...thing } of memory.allMissing())
-      memory.put({ ...thing, missingSinceMs: missingSinceMs + stepMs });
-    this.#missingTimer.followClock(stepMs);
+      memory.put({ ...thing, missingSinceMs: shiftTime(missingSinceMs) });
+    this.#missingTimer.followClock(shiftTime);
   }
 
   /** Missing things that are neither accepted nor contained in another missing thing. */

@@ -1,4 +1,4 @@
-import type { MonotonicMs } from '../../engine/clock.ts';
+import type { MonotonicMs, ShiftTime } from '../../engine/clock.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
 
 type ThingKey = Pick<KnownThing, 'source' | 'target' | 'kind' | 'name'>;
@@ -36,8 +36,8 @@ export class MissingTimer {
     this.#periods = periods;
   }
 
-  followClock(stepMs: number): void {
-    const shifted = this.list().map((period) => ({ ...period, missingSinceMs: period.missingSinceMs + stepMs }));
+  followClock(shiftTime: ShiftTime): void {
+    const shifted = this.list().map((period) => ({ ...period, missingSinceMs: shiftTime(period.missingSinceMs) }));
     this.#periods = new Map(shifted.map((period) => [keyOf(period), period]));
   }
 

@@ -1,3 +1,4 @@
+import type { ShiftTime } from '../../engine/clock.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { type Memory, rememberNames } from '../../engine/memory.ts';
 import {
@@ -72,10 +73,10 @@ export class StopMemory {
   }
 
   /** Keeps the age of each stop after a step of the wall clock. A stop stays after the start, which has the server's clock. */
-  followClock(facts: FactsView, stepMs: number): void {
+  followClock(facts: FactsView, shiftTime: ShiftTime): void {
     for (const [name, sinceMs] of this.#since) {
       const instance = instancesByName(facts).get(name);
-      this.#since.set(name, Math.max(Math.round(sinceMs + stepMs), instance ? startOf(instance) : 0));
+      this.#since.set(name, Math.max(shiftTime(sinceMs), instance ? startOf(instance) : 0));
     }
     writeTimes(this.#memory, STOPPED, this.#since);
   }

@@ -60,7 +60,8 @@ export function restoreState(stored: StoredVerdict | undefined, nowMs: number): 
     unread: stored.unread ?? [],
     recoveries: new Map(stored.recoveries?.map((recovery) => [recovery.key, recovery])),
     outages: absentMs < 0 ? shiftOutages(outages, absentMs) : outages,
-    activeAlerts: restoreNotifiedAlerts(stored, findings),
+    // After a longer absence, they may have been closed, and would notify again during the first reads.
+    activeAlerts: absentMs < timing.reboot.max ? restoreNotifiedAlerts(stored, findings) : new Map(),
     // Prometheus may not have scraped their reasons before the last process stopped.
     resolvedAlerts: restoreResolvedAlerts(absentMs < HOUR_MS ? stored.endedAlerts : []),
   };
