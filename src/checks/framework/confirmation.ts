@@ -58,7 +58,9 @@ export function confirmByEffects(findings: readonly Finding[]): readonly Finding
     ),
   );
   return findings.map((finding) =>
-    finding.isUnconfirmed && proven.has(finding.thing) ? asConfirmed(finding) : finding,
+    finding.isUnconfirmed && !finding.wait?.explainsNothing && proven.has(finding.thing)
+      ? asConfirmed(finding)
+      : finding,
   );
 }
 

@@ -95,7 +95,7 @@ export interface Fault {
   readonly planned?: 'running' | 'absent';
   /** Until when the work is taken to go on without a further sign of it, in milliseconds since the epoch. */
   readonly plannedUntilMs?: number;
-  /** The fault rests on a timeout: the age of that result. See `ifItRepeats`. */
+  /** The fault rests on a missing answer: the age of that result. See `ifItRepeats`. */
   readonly timeout?: { readonly ageSeconds?: number | undefined } | undefined;
   /** The evidence shows that the fault will not pass by itself, so it only waits for a change. */
   readonly isCertain?: boolean;
@@ -158,6 +158,8 @@ export interface Wait {
   readonly includesEffects?: true;
   /** A failed read ends the finding, instead of keeping it until the next good read. */
   readonly needsAnswers?: true;
+  /** The finding explains no other one until then, so no outage confirms it early. */
+  readonly explainsNothing?: true;
 }
 
 export interface FindingId {

@@ -48,6 +48,8 @@ const MAX_LAG_MS = 300_000;
 
 const isOutage = ({ state }: Finding): boolean => state === 'broken';
 
+const isOfInternet = ({ check }: Finding): boolean => check === 'InternetUnreachable';
+
 export const isPlanned = ({ check, planned, state }: Finding): boolean =>
   planned !== undefined || (check === 'InstanceDown' && state === 'degraded');
 
@@ -69,10 +71,8 @@ export function prepareCauses(context: CheckContext): Explainer {
   // A cause without an alert would leave the outage unreported.
   const canExplain = (one: Finding) =>
     rankOf(one.state) <= rankOf('degraded') && (!limits.isOff(one.check) || isPlanned(one));
-  // A failing site must not shorten the three rounds of the probes that run in instances.
-  const awaitsRounds = ({ check, isUnconfirmed }: Finding) => check === 'InternetUnreachable' && isUnconfirmed;
   const findings = context.findings
-    .filter((finding) => !awaitsRounds(finding))
+    .filter(({ wait }) => !wait?.explainsNothing)
     .map(asConfirmed)
     .filter(canExplain);
   const about = indexByThing(findings);
@@ -163,7 +163,7 @@ function listSuspects(evidence: Evidence, probe: PlacedProbe, episode: readonly 
     // A full disk does not explain why other instances have become unreachable too.
     const isAlone = !mayBeLost(probe) || episode.every((one) => !mayBeLost(one) || one.instances.includes(instance));
     const own = [
-      ...(isAlone ? about(instanceThing(instance)) : []),
+      ...(isAlone ? about(instanceThing(instance)).filter((finding) => !isOfInternet(finding)) : []),
       ...ofSteps(stepsToInstance(facts, probe, instance, paths)),
       ...(mayBeNetwork(probe) ? [] : outagesOfResolvers(evidence, instance)),
       ...(probe.failure?.isRefused ? [] : outagesOfWayOut(evidence, instance)),
@@ -194,11 +194,12 @@ function listCausesOfWayOut(evidence: Evidence, instance: InstanceFacts, passedA
   ].filter((finding) => startOf(evidence, finding) > passedAtMs - timing.finding.probeLead);
 }
 
-/** What keeps a neighbour on its network from the internet, such as a firewall or a dead dnsmasq, also stops a site. */
+/** What keeps an instance or a neighbour on its network from the internet, such as a firewall or a dead dnsmasq, also stops its site. */
 function outagesOfWayOut({ facts, findings }: Evidence, instance: InstanceFacts): readonly Finding[] {
   const network = networkNameOf(instance);
-  return findings.filter(({ check, member, name }) => {
-    const neighbour = check === 'InternetUnreachable' && member === instance.member && instancesByName(facts).get(name);
+  return findings.filter(isOfInternet).filter(({ member, name, thing }) => {
+    if (thing === instanceThing(instance).id) return true;
+    const neighbour = member === instance.member && instancesByName(facts).get(name);
     return neighbour && network !== undefined && networkNameOf(neighbour) === network;
   });
 }
@@ -222,8 +223,7 @@ const mayBeLost = (probe: PlacedProbe): boolean => mayBeNetwork(probe) && !probe
 
 /** An instance without internet can still serve its clients. */
 const canStopService = (finding: Finding): boolean =>
-  finding.check !== 'InternetUnreachable' &&
-  (isOutage(finding) || finding.isOutOfService === true || finding.mayStopService === true);
+  !isOfInternet(finding) && (isOutage(finding) || finding.isOutOfService === true || finding.mayStopService === true);
 
 function faultsOfInstance(evidence: Evidence, probe: PlacedProbe, instance: InstanceFacts): readonly Finding[] {
   const { about, affecting, facts, paths } = evidence;

@@ -179,12 +179,13 @@ function withClues(hints: Hints, clues: readonly (string | undefined)[]): Hints 
   return { hint: extend(hints.hint), alertHint: extend(hints.alertHint ?? hints.hint) };
 }
 
-/** An answer or a refusal has crossed the network, so the instance in the title is the place. */
-const addsToTitle = (place: string, { address, failure }: PlacedProbe): boolean =>
-  place !== '' &&
-  place !== `at ${address}` &&
-  !failure?.isRefused &&
-  (failure?.isTimeout || failure?.step === 'connect');
+/** An answer or a refusal has crossed the network. */
+const isUnanswered = ({ failure }: PlacedProbe): boolean =>
+  !failure?.isRefused && (failure?.isTimeout || failure?.step === 'connect');
+
+/** If the service was reached, the instance in the title is the place. */
+const addsToTitle = (place: string, probe: PlacedProbe): boolean =>
+  place !== '' && place !== `at ${probe.address}` && isUnanswered(probe);
 
 function describeOutages(
   probes: readonly PlacedProbe[],
@@ -208,7 +209,7 @@ function describeOutages(
   return probes.map((probe) => ({
     check: 'ProbeFailing',
     action,
-    ...(!probe.failure?.isRefused && probe.status === undefined && { timeout: { ageSeconds: probe.ageSeconds } }),
+    ...((isUnanswered(probe) || probe.failure?.step === 'resolve') && { timeout: { ageSeconds: probe.ageSeconds } }),
     ...fieldsOf(probe),
     state: 'broken',
     text: `${probeTitle(probe)}${isInText ? ` ${place}` : ''} ${reasonOf(probe)}`,

@@ -30,7 +30,8 @@ const untilThirdRound: DelayRule = ({ name }, circumstances) => {
   const awaitsOthers = rounds === ROUNDS && failing.some(({ failedRounds }) => failedRounds === ROUNDS - 1);
   const isBooting = nowMs - 1000 * (instancesByName(facts).get(name)?.lastUsedAt ?? 0) < timing.finding.serviceStart;
   if (rounds >= ROUNDS && !awaitsOthers && !isBooting) return undefined;
-  return { afterMs: nowMs - sinceMs + MINUTE_MS, state: 'info' };
+  // A failing site must not shorten the three rounds.
+  return { afterMs: nowMs - sinceMs + MINUTE_MS, state: 'info', explainsNothing: true };
 };
 
 const describeProblem = (results: readonly InternetResult[]): string =>

@@ -50,10 +50,10 @@ export class InternetProbe {
     });
   }
 
-  /** Undefined during the first round. */
-  resultAt(nowMs: MonotonicMs): InternetResult | undefined {
+  resultAt(nowMs: MonotonicMs): InternetResult {
     const isOverdue = this.#round && nowMs - this.#startedAtMs > MAX_ROUND_MS;
-    return isOverdue ? this.#hindered({ kind: 'unread', reason: 'its last request has not ended' }) : this.#last;
+    if (this.#last && !isOverdue) return this.#last;
+    return this.#hindered({ kind: 'unread', reason: 'its last request has not ended' });
   }
 
   async #play(clock: Clock): Promise<void> {
@@ -75,7 +75,15 @@ export class InternetProbe {
       attempts.find((attempt) => 'obstacle' in attempt)?.obstacle ??
       (isLate ? ({ kind: 'unread', reason: 'its last request took too long' } as const) : undefined);
     const failedRounds = (this.#last?.failedRounds ?? 0) + 1;
-    this.#last = obstacle ? this.#hindered(obstacle) : { instance: this.instance, results, failedRounds };
+    this.#last = obstacle
+      ? this.#hindered(this.#doubtFirstRefusal(obstacle))
+      : { instance: this.instance, results, failedRounds };
+  }
+
+  /** A daemon that is starting refuses all clients for a moment, which must not end an outage. */
+  #doubtFirstRefusal(obstacle: Obstacle): Obstacle {
+    const isNew = this.#last !== undefined && this.#last.obstacle?.reason !== obstacle.reason;
+    return obstacle.kind === 'rights' && isNew ? { ...obstacle, kind: 'unread' } : obstacle;
   }
 
   #hindered(obstacle: Obstacle): InternetResult {

@@ -85,6 +85,7 @@ const findingFields = {
       isForChange: flag,
       includesEffects: flag,
       needsAnswers: flag,
+      explainsNothing: flag,
     }),
   ),
   ifConfirmed: optional(z.object({ state: z.enum(findingStates), text: z.string(), brief: text, affectsAll: flag })),

@@ -45,3 +45,11 @@ test.each([badGateway, timeout])('the crash of an unrelated instance is not ment
   expect(coincident).toBeUndefined();
   expect(sentence).not.toMatch(/same time/i);
 });
+
+test('a site with a wrong certificate has been reached', () => {
+  const wrongName = { failure: { step: 'certificate', reason: 'has a certificate for another name' } };
+  expect([timeout, wrongName].map((result) => failSite(result, database(0)).cause.timeout)).toEqual([
+    expect.anything(),
+    undefined,
+  ]);
+});

@@ -99,6 +99,26 @@ test('a site on the same network that fails with it shares its outage', () => {
   ]);
 });
 
+test('a refused connection is not blamed on the internet', () => {
+  const { round, traced } = start();
+  const failure = { step: 'connect', reason: 'refuses connections', isRefused: true } as const;
+  const { probes } = cluster({ results: [{ owner: '', address: '10.94.0.2', failure, passedAtMs: traced.nowMs }] });
+  for (const count of [0, 1, 2, 3]) round([resultOf('web', count)], {}, probes);
+  const causes = traced.evaluator.records.latest?.verdict.incidents.map(({ cause }) => cause.check);
+  expect(causes?.toSorted()).toEqual(['InternetUnreachable', 'ProbeFailing']);
+});
+
+test('a site that fails because of its instance does not confirm the first failed round', () => {
+  const { round, traced } = start();
+  const failure = { step: 'status', reason: 'returns 500' } as const;
+  const site = { owner: '', address: '10.94.0.2', status: 500, failure, passedAtMs: traced.nowMs };
+  const { probes } = cluster({ results: [site] });
+  const filesystems = [{ project: 'p', name: 'web', mountOrDevice: '/', isRoot: true, usedBytes: 96, sizeBytes: 100 }];
+  for (const count of [0, 0, 1]) round([resultOf('web', count)], { filesystems }, probes);
+  const causes = traced.evaluator.records.latest?.verdict.incidents.map(({ cause }) => cause.check);
+  expect(causes).toEqual(['InstanceDiskNearlyFull']);
+});
+
 test('the outage goes on after a restart of rackwatch, and while the server gives no result', async () => {
   const { round, traced } = start();
   for (const count of [1, 2, 3]) round([resultOf('db', count)]);

@@ -110,3 +110,18 @@ test('a request that hangs in a frozen instance gets no successor, and its timeo
   await probe.idle;
   expect(result()).toMatchObject({ failedRounds: 0, obstacle: { kind: 'unread' } });
 });
+
+test('a first round that still runs has no result', async () => {
+  const { probe, result, start } = startGuest();
+  start();
+  expect(result().obstacle?.kind).toBe('unread');
+  await probe.idle;
+  expect(result().obstacle).toBeUndefined();
+});
+
+test('only the second refusal in a row shows that the rights are gone', async () => {
+  const { guest, round } = startGuest();
+  await round();
+  guest.answer = throwing('forbidden');
+  expect([await round(), await round()].map(({ obstacle }) => obstacle?.kind)).toEqual(['unread', 'rights']);
+});

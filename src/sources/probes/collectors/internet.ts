@@ -38,10 +38,10 @@ export const internet: Collector<ProbeGroup, ProbesFacts, ProbesConfig & TargetS
       ANSWERED_URL,
       probes.flatMap(({ instance, passed }) => [...passed].map((url) => `${instance} ${url}`)),
     );
-    const all = probes.flatMap((probe) => {
-      const result = probe.resultAt(clock.monotonic());
-      return result ? { ...result, passedAtMs: probe.passedAtMs && Math.round(toWall(clock, probe.passedAtMs)) } : [];
-    });
+    const all = probes.map((probe) => ({
+      ...probe.resultAt(clock.monotonic()),
+      passedAtMs: probe.passedAtMs && Math.round(toWall(clock, probe.passedAtMs)),
+    }));
     const failing = all.filter(
       ({ failedRounds, obstacle, passedAtMs }) => passedAtMs && (failedRounds > 0 || obstacle),
     );
