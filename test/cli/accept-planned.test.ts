@@ -83,3 +83,11 @@ test('a file with too many announcements is refused, and silences nothing', asyn
   const { stderr, stdout } = await accept('');
   expect(stdout + stderr).toContain('.planned has more than the limit of 10000 lines');
 });
+
+test('a full file takes no further announcement', () => {
+  const { planned, stateFile } = install();
+  const work = { thing: 'server.a', name: 'a', untilMs: Date.now() + 3_600_000 };
+  appendFileSync(`${stateFile}.planned`, `${JSON.stringify({ version: 1, ...work })}\n`.repeat(10_000));
+  expect(() => appendPlannedWork(stateFile, work)).toThrow('has reached the limit of 10000 lines');
+  expect(planned()).toEqual(['server.a']);
+});

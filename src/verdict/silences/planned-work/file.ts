@@ -16,10 +16,14 @@ const fileOf = (stateFile: string): string => `${stateFile}.planned`;
 /** Each announcement is compared with the findings in every update, and shown on the pages. */
 const MAX_LINES = 10_000;
 
-function readLines(file: string): string {
+/** @throws unless the file, with the added lines, is within the limit */
+function readLines(file: string, addedCount = 0): string {
   const text = readIfExists(file);
-  if (splitLines(text).length > MAX_LINES)
-    throw new FileLimitError(file, `has more than the limit of ${MAX_LINES} lines`);
+  if (splitLines(text).length + addedCount > MAX_LINES)
+    throw new FileLimitError(
+      file,
+      `${addedCount > 0 ? 'has reached' : 'has more than'} the limit of ${MAX_LINES} lines`,
+    );
   return text;
 }
 
@@ -35,8 +39,10 @@ export const readPlannedWork = (stateFile: string, nowMs: number): readonly Plan
   inForce(parseLines(schema, readLines(fileOf(stateFile))), nowMs);
 
 /** Replaces the announcement for the same thing. With the end 0, it only ends that one. */
-export const appendPlannedWork = (stateFile: string, { name, thing, untilMs }: PlannedWork): void =>
+export function appendPlannedWork(stateFile: string, { name, thing, untilMs }: PlannedWork): void {
+  readLines(fileOf(stateFile), 1);
   appendLines(fileOf(stateFile), [{ version: 1, thing, name, untilMs }], stateFile);
+}
 
 /** Reads the announcements when their file has changed. No error of the file is thrown. */
 export class PlannedWorkStore {
