@@ -47,12 +47,11 @@ export async function locateSite(url: URL, search: SiteSearch): Promise<SiteTria
   if (!facts || isIP(host)) return { route: direct, isProven: false, guesses: [] };
   const { address = '', status } = result;
   const inDns = status === undefined ? undefined : await askForStartPage(url, address, network);
-  if (instances.length > 0)
-    return {
-      route: direct,
-      isProven: inDns !== undefined && (await knowsName(url, inDns, address, network)),
-      guesses: [],
-    };
+  if (instances.length > 0) {
+    const isCertified = !result.failure && hasCertificateFor(url, result);
+    const isProven = isCertified || (inDns !== undefined && (await knowsName(url, inDns, address, network)));
+    return { route: direct, isProven, guesses: [] };
+  }
   const ports = listWebPorts(facts, { port, protocol, isOnServer }).slice(0, MAX_PORTS);
   const tried = await Promise.all(ports.map((one) => tryPort(url, one, inDns, network)));
   // A site that works at its address in DNS keeps that, unless the probe passes at the port too.
@@ -77,12 +76,14 @@ async function tryPort(site: URL, { address, instances, port }: WebPort, inDns: 
   // Over HTTP, nothing shows who owns a port that is not proven, so it doesn't get the path and the query.
   const mayGetUrl = isKnown || url.protocol === 'https:';
   const result = await tryAsProbe(mayGetUrl ? url : new URL(url.origin), address, network);
-  // A wildcard certificate also fits the sites that are hosted elsewhere.
-  const hasCertificate = result.certificate?.subject === url.hostname;
   const route: Route = { url, address, result, instances: instances.map(instanceName) };
   // Another server that answers at the address in DNS may have a certificate for the name too.
-  return { route, isProven: isKnown || (hasCertificate && !inDns) };
+  return { route, isProven: isKnown || (hasCertificateFor(url, result) && !inDns) };
 }
+
+/** A wildcard certificate doesn't count, because it also fits the sites that are hosted elsewhere. */
+const hasCertificateFor = ({ hostname }: URL, { certificate }: Route['result']): boolean =>
+  certificate?.subject === hostname;
 
 /** One route for each set of instances, and only passing ones if there are any. */
 function distinctRoutes(routes: readonly Route[]): readonly Route[] {

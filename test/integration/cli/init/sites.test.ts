@@ -165,6 +165,13 @@ describe('a bare host name', () => {
     expect(output).toContain('The answer is from gitea, which answers every host name alike');
   });
 
+  test('that is the only site of its server is proven by its certificate', async () => {
+    const surroundings = await internet({ [`${SERVER}:443`]: [page('Basket'), own] }, SERVER);
+    const { output } = await runInit({ ...access, site: [SITE] }, surroundings);
+    expect(output).toContain(`✓ ${SITE}`);
+    expect(output).not.toContain('answers every host name alike');
+  });
+
   test('needs no address if DNS has that of the server', async () => {
     const surroundings = await internet({ [`${SERVER}:443`]: [shop, own] }, SERVER);
     const { config, output } = await runInit({ ...access, site: [SITE] }, surroundings);
