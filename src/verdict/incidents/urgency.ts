@@ -32,9 +32,10 @@ export function isUrgent({ findings, losses }: Ranked): boolean {
   return certain.some(isCritical) || losses.filter(isLostInstance).length > 1;
 }
 
+/** For a stop during announced work, the announcement decides instead. */
+export const mayBeWanted = ({ mayBeRequested, work }: DatedFinding): boolean => mayBeRequested === true && !work;
+
 /** Missing data has no known effect yet, and a stop that may have been requested only sends a warning. */
 export const pages = (incident: Ranked): boolean =>
   incident.state !== 'unknown' &&
-  (incident.causes.every(({ mayBeRequested }) => mayBeRequested)
-    ? incident.findings.some(isMajor)
-    : isUrgent(incident));
+  (incident.causes.every(mayBeWanted) ? incident.findings.some(isMajor) : isUrgent(incident));

@@ -9,7 +9,7 @@ import { instanceName } from '../../model/instances/index-of-instances.ts';
 import { listProbes } from '../../model/probes/probes.ts';
 import type { Incident } from '../incidents/incidents.ts';
 import { isLostInstance } from '../incidents/states/availability.ts';
-import { isCriticalAlert, isMajor, isUrgent } from '../incidents/urgency.ts';
+import { isCriticalAlert, isMajor, isUrgent, mayBeWanted } from '../incidents/urgency.ts';
 import type { Verdict } from '../incidents/verdict.ts';
 import { isOutage } from '../text/clauses.ts';
 import type { BootQueue } from './boot-queue.ts';
@@ -56,8 +56,7 @@ export function listBrokenIncidents({ groups, incidents }: Verdict, queue: BootQ
     if (!entry) continue;
     const triggers = listTriggers(incident);
     const isInBootQueue = incident.causes.every((cause) => queue.get(cause) === 'waiting');
-    const mayBeRequested = (cause: DatedFinding) =>
-      cause.mayBeRequested && !cause.work && queue.get(cause) !== 'overdue';
+    const mayBeRequested = (cause: DatedFinding) => mayBeWanted(cause) && queue.get(cause) !== 'overdue';
     const beginsNoOutage = isInBootQueue || (incident.causes.every(mayBeRequested) && !triggers.some(isMajor));
     brokenIncidents.push({ ...entry, incident, triggers, beginsNoOutage, isInBootQueue });
   }

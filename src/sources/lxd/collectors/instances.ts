@@ -174,8 +174,8 @@ function updateJournal(client: LxdCluster, listed: InstanceFacts, previous: Inst
   const hasRun = listed.state === 'running' && previous?.state === 'running';
   if (hasRun || listed.neverStarted) client.journal.setNew(listed, !hasRun);
   const hasRestarted = hasRun && listed.member === previous.member && listed.lastUsedAt !== previous.lastUsedAt;
-  // The server can also accept the stream, and omit all events.
-  if (hasRestarted && !(client.events.isConnected && client.journal.countsByAction.size > 0))
+  // The server can also accept the stream, and omit all events or those of some projects.
+  if (hasRestarted && !(client.events.isConnected && client.journal.projectsWithEvents.has(listed.project)))
     client.journal.stops.addRestart(listed);
 }
 
