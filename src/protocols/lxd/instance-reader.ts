@@ -240,7 +240,11 @@ export class InstanceReader {
   #store(instance: Instance, details: Details, now: number): void {
     const revision = revisionOf(instance);
     const previous = this.#details.get(keyOf(instance));
-    const isUnchanged = previous?.revision === revision && previous.failure === undefined;
+    // A busy agent can miss one request, so its loss is checked again soon.
+    const isUnchanged =
+      previous?.revision === revision &&
+      previous.failure === undefined &&
+      hasProcesses(previous.details) === hasProcesses(details);
     const incompleteAgeMs = isUnchanged ? Math.min(2 * previous.maxAgeMs, maxAge.state) : MIN_INCOMPLETE_AGE_MS;
     const withState = { ...instance, ...details };
     const maxAgeMs = isIncomplete(withState) ? incompleteAgeMs : maxAge.state;
@@ -270,9 +274,11 @@ const detailsOf = ({ backups = null, snapshots = null, state = null }: Instance)
   state,
 });
 
+const hasProcesses = ({ state }: { readonly state?: Instance['state'] }): boolean => (state?.processes ?? 0) > 0;
+
 /** Whether a running instance has no global address yet, or no process count because its VM agent is not up. */
 function isIncomplete({ state, status }: Instance): boolean {
   if (status !== 'Running') return false;
   const addresses = Object.values(state?.network ?? {}).flatMap((nic) => nic.addresses ?? []);
-  return !((state?.processes ?? 0) > 0 && addresses.some(({ scope }) => scope === 'global'));
+  return !(hasProcesses({ state }) && addresses.some(({ scope }) => scope === 'global'));
 }

@@ -16,6 +16,7 @@ interface FakeInstance {
   /** Whether it has an address yet. */
   isReady?: boolean;
   isBroken?: boolean;
+  lacksAgent?: boolean;
   isUnreached?: boolean;
   /** Incus 6.0 and 7.0 list such a container as a placeholder for about half a second, but only in the list with states. */
   isStopping?: boolean;
@@ -31,10 +32,10 @@ function startServer(location = 'm1') {
     return isUnreached ? { ...common, status: 'Error' } : { ...common, status: 'Running', expanded_config: {} };
   };
   const withState = (name: string) => {
-    const { isBroken, isReady = true, isStopping } = instances.get(name) as FakeInstance;
+    const { isBroken, isReady = true, isStopping, lacksAgent } = instances.get(name) as FakeInstance;
     if (isStopping) return { project: 'p', name, location, last_used_at: '0001-01-01T00:00:00Z', status: 'Error' };
     if (isBroken) throw new SourceError('unavailable', `no state of ${name}`);
-    const state = { processes: 1, network: { eth0: { addresses: isReady ? addresses : [] } } };
+    const state = { processes: lacksAgent ? -1 : 1, network: { eth0: { addresses: isReady ? addresses : [] } } };
     return { ...withoutState(name), state, snapshots: [{}], backups: [{}] };
   };
   const get = async (path: string, _signal: AbortSignal, { recursion }: Query = {}) => {
@@ -226,4 +227,14 @@ test('does not read the states of instances on an absent member', async () => {
   server.instances.set('a', { startedAt: LONG_AGO });
   server.sendEvent('a');
   expect(await server.read()).toBe('list a');
+});
+
+test('an agent that has missed one request is asked again at the next read', async () => {
+  const { instances, read, sendEvent } = startServer();
+  await read();
+  instances.set('a', { startedAt: LONG_AGO, lacksAgent: true });
+  sendEvent('a');
+  expect(await read()).toBe('list a');
+  instances.set('a', { startedAt: LONG_AGO });
+  expect([await read(), await read()]).toEqual(['a', '']);
 });
