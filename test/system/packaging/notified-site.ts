@@ -1,4 +1,4 @@
-import { copyFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { parse, stringify } from 'yaml';
@@ -15,7 +15,7 @@ interface SentAlert {
 
 const limits = { 'InstanceDown.for': '1s', 'InstanceEndedByItself.for': '1s', 'MemberOffline.for': '1s' };
 
-/** Runs `init`, keeps only the source `lxd`, and adds the receivers. ntfy uses the templates, and the webhook shows the labels. */
+/** Runs `init`, keeps only the source `lxd`, and adds the first server's BMC and the receivers. ntfy uses the templates, and the webhook shows the labels. */
 async function initialize({ hostPath, inside }: BootedDebian, rack: DemoRack, sinkUrl: string): Promise<void> {
   const lxd = rack.sources.lxd as { certificate: string; endpoints: string[]; key_file: string };
   copyFileSync(lxd.certificate, hostPath('/srv/client.crt'));
@@ -26,9 +26,12 @@ async function initialize({ hostPath, inside }: BootedDebian, rack: DemoRack, si
     writeFileSync(hostPath(`/etc/rackwatch/${kind}.url`), `${sinkUrl}/${kind}`, { mode: 0o640 });
     return { [kind]: { url_file: `${kind}.url` } };
   });
+  const { defaults, targets } = rack.sources.bmc as { defaults: { password_file: string }; targets: object[] };
+  writeFileSync(hostPath('/etc/rackwatch/bmc.password'), readFileSync(defaults.password_file), { mode: 0o640 });
+  const bmc = { defaults: { ...defaults, password_file: 'bmc.password' }, targets: targets.slice(0, 1) };
   editFile(hostPath('/etc/rackwatch/rackwatch.yaml'), (text) => {
     const config = parse(text) as { sources: { lxd: object } };
-    return stringify({ ...config, sources: { lxd: config.sources.lxd }, limits, notify });
+    return stringify({ ...config, sources: { lxd: config.sources.lxd, bmc }, limits, notify });
   });
   await inside('rackwatch configure --for debian');
 }
