@@ -1,5 +1,6 @@
 import { type IncomingMessage, request } from 'node:http';
 import type { Socket } from 'node:net';
+import { Duplex } from 'node:stream';
 import { errorCode, errorWith, MAX_HEAD_KIB } from './result.ts';
 
 export interface HttpQuestion {
@@ -25,8 +26,9 @@ export function askHttp(socket: Socket, question: HttpQuestion): Promise<Incomin
     let response: IncomingMessage | undefined;
     // Clients ignore what follows a complete response.
     const fail = (error: Error) => (response ? response.complete || response.destroy(error) : reject(error));
+    const connection = readOnDemand(socket);
     const sent = request({
-      createConnection: () => socket,
+      createConnection: () => connection,
       method,
       path: url.pathname + url.search,
       headers: { host: url.host, 'user-agent': 'rackwatch', accept: '*/*', ...headers },
@@ -47,11 +49,34 @@ export function askHttp(socket: Socket, question: HttpQuestion): Promise<Incomin
       bytes += chunk.length;
       if (bytes <= (response ? maxWireBytes(maxBodyBytes) : MAX_HEAD_BYTES)) return;
       fail(errorWith(response ? 'BODY_OVERHEAD' : 'HPE_HEADER_OVERFLOW'));
-      socket.destroy();
+      connection.destroy();
     };
-    sent.on('socket', () => socket.on('data', count));
+    sent.on('socket', () => connection.on('data', count));
     sent.end();
   });
+}
+
+/**
+ * Node 24.24 drops a connection on which the server has already sent something. A probe has to judge those bytes, such
+ * as the banner of a mail server, so this stream only shows them once it is read.
+ */
+function readOnDemand(socket: Socket): Duplex {
+  const connection = new Duplex({
+    read: () => void socket.resume(),
+    // A failed write also shows as an error of the socket, after any answer that has arrived.
+    write: (chunk, _, done) => void socket.write(chunk, () => done()),
+    destroy(error, done) {
+      socket.destroy();
+      done(error);
+    },
+  });
+  socket.pause();
+  socket.on('data', (chunk) => connection.push(chunk) || socket.pause());
+  socket.on('end', () => connection.push(null));
+  socket.on('error', (error) => connection.destroy(error));
+  socket.on('close', () => socket.readableEnded || connection.destroy());
+  // The request stops listening for errors once it has failed.
+  return connection.on('error', () => undefined);
 }
 
 /** Leaves room for the head, for small chunks, and for the data that streams read ahead. */
