@@ -1,6 +1,7 @@
 import type { DatedFinding } from '../checks/framework/finding.ts';
 import { affectsState, plural } from '../checks/framework/finding.ts';
 import type { ClusterPart } from '../engine/cluster-part.ts';
+import { isInternetFault } from '../model/probes/internet.ts';
 import type { Look } from '../verdict/incidents/states/looks.ts';
 import { isFine } from '../verdict/incidents/states/looks.ts';
 import type { Cluster } from './context.ts';
@@ -47,5 +48,5 @@ export const statusOfLook = (look: Look, healthy: string) => ({
 
 export const isOfProbes = ({ check, part, subject: { keys, kind } }: DatedFinding): boolean =>
   kind === 'probe' ||
-  check === 'InternetUnreachable' ||
+  isInternetFault({ check }) ||
   (keys[0] === 'probes' && kind === (part === 'watching' ? 'collector' : 'target'));

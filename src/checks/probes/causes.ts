@@ -16,7 +16,7 @@ import {
 import type { PathFaults, Step } from '../../model/network/paths/path.ts';
 import { pathsToDisks } from '../../model/network/paths/to-disks.ts';
 import { pathsToInternet } from '../../model/network/paths/to-internet.ts';
-import { networkNameOf } from '../../model/probes/internet.ts';
+import { isInternetFault, networkNameOf } from '../../model/probes/internet.ts';
 import { listProbes, type PlacedProbe } from '../../model/probes/probes.ts';
 import { mappingsOf } from '../../model/probes/published.ts';
 import { servedCertificateThing } from '../../model/services/served-certificates.ts';
@@ -47,8 +47,6 @@ interface Evidence {
 const MAX_LAG_MS = 300_000;
 
 const isOutage = ({ state }: Finding): boolean => state === 'broken';
-
-const isOfInternet = ({ check }: Finding): boolean => check === 'InternetUnreachable';
 
 export const isPlanned = ({ check, planned, state }: Finding): boolean =>
   planned !== undefined || (check === 'InstanceDown' && state === 'degraded');
@@ -163,7 +161,7 @@ function listSuspects(evidence: Evidence, probe: PlacedProbe, episode: readonly 
     // A full disk does not explain why other instances have become unreachable too.
     const isAlone = !mayBeLost(probe) || episode.every((one) => !mayBeLost(one) || one.instances.includes(instance));
     const own = [
-      ...(isAlone ? about(instanceThing(instance)).filter((finding) => !isOfInternet(finding)) : []),
+      ...(isAlone ? about(instanceThing(instance)).filter((finding) => !isInternetFault(finding)) : []),
       ...ofSteps(stepsToInstance(facts, probe, instance, paths)),
       ...(mayBeNetwork(probe) ? [] : outagesOfResolvers(evidence, instance)),
       ...(probe.failure?.isRefused ? [] : outagesOfWayOut(evidence, instance)),
@@ -197,7 +195,7 @@ function listCausesOfWayOut(evidence: Evidence, instance: InstanceFacts, passedA
 /** What keeps an instance or a neighbour on its network from the internet, such as a firewall or a dead dnsmasq, also stops its site. */
 function outagesOfWayOut({ facts, findings }: Evidence, instance: InstanceFacts): readonly Finding[] {
   const network = networkNameOf(instance);
-  return findings.filter(isOfInternet).filter(({ member, name, thing }) => {
+  return findings.filter(isInternetFault).filter(({ member, name, thing }) => {
     if (thing === instanceThing(instance).id) return true;
     const neighbour = member === instance.member && instancesByName(facts).get(name);
     return neighbour && network !== undefined && networkNameOf(neighbour) === network;
@@ -223,7 +221,8 @@ const mayBeLost = (probe: PlacedProbe): boolean => mayBeNetwork(probe) && !probe
 
 /** An instance without internet can still serve its clients. */
 const canStopService = (finding: Finding): boolean =>
-  !isOfInternet(finding) && (isOutage(finding) || finding.isOutOfService === true || finding.mayStopService === true);
+  !isInternetFault(finding) &&
+  (isOutage(finding) || finding.isOutOfService === true || finding.mayStopService === true);
 
 function faultsOfInstance(evidence: Evidence, probe: PlacedProbe, instance: InstanceFacts): readonly Finding[] {
   const { about, affecting, facts, paths } = evidence;

@@ -1,3 +1,4 @@
+import type { FaultName } from '../../engine/fault-names.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import {
@@ -15,6 +16,9 @@ import { hasOnlyDefaultProject } from '../members/cluster-size.ts';
 import type { NotVerified } from '../watching/not-verified/item.ts';
 
 /* The probes that run inside instances, and test their way to the internet. */
+
+export const isInternetFault = ({ check }: { readonly check: string }): boolean =>
+  check === ('InternetUnreachable' satisfies FaultName);
 
 export const listInternetResults = (facts: FactsView): readonly InternetResult[] =>
   currentList(facts, probesFacts, 'internet');

@@ -1,4 +1,4 @@
-import { describeUnmonitored, describeUrlResult } from '../../model/probes/internet.ts';
+import { describeUnmonitored, describeUrlResult, isInternetFault } from '../../model/probes/internet.ts';
 import { inWordsOf } from '../../report/words.ts';
 import type { InternetResult } from '../../sources/probes/facts.ts';
 import { lookOf } from '../../verdict/incidents/states/looks.ts';
@@ -10,9 +10,9 @@ import type { Page } from '../context.ts';
 function statusOf(page: Page, result: InternetResult): Status {
   const reason = describeUnmonitored(result);
   if (reason !== undefined) return { look: 'off', word: `not monitored: ${reason}` };
-  const finding = findingsOf(page.verdict).find(
-    ({ check, name }) => check === 'InternetUnreachable' && name === result.instance,
-  );
+  const finding = findingsOf(page.verdict)
+    .filter(isInternetFault)
+    .find(({ name }) => name === result.instance);
   if (finding)
     return { look: lookOf(finding), word: finding.isUnconfirmed ? 'no answer, not confirmed yet' : 'no internet' };
   // Its instance has stopped since the last round, or the fault is switched off.

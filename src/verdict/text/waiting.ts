@@ -1,4 +1,5 @@
 import { enumerate, type Finding, titleOf } from '../../checks/framework/finding.ts';
+import { isInternetFault } from '../../model/probes/internet.ts';
 import type { Incident } from '../incidents/incidents.ts';
 import type { Availability } from '../incidents/states/availability.ts';
 
@@ -28,7 +29,7 @@ export function describeWaiting(
     services.flatMap(({ faults = [] }) => faults.flatMap(({ affects = [] }) => affects.map(({ name }) => name))),
   );
   const unusable = instances.filter((entry) => !hasStopped(entry) && !serving.has(entry.name));
-  const offline = new Set(findings.filter(({ check }) => check === 'InternetUnreachable').map(({ name }) => name));
+  const offline = new Set(findings.filter(isInternetFault).map(({ name }) => name));
   const clauses = [
     waitFor(instances.filter(hasStopped).map(titleOf), 'run again'),
     waitFor(unusable.filter(({ name }) => offline.has(name)).map(titleOf), 'reach the internet'),

@@ -3,7 +3,7 @@ import type { Finding } from '../../../checks/framework/finding.ts';
 import { faultsByName } from '../../../checks/index.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../../model/cluster-view.ts';
 import { allInstances, instancesByName } from '../../../model/instances/index-of-instances.ts';
-import { reachesInternet } from '../../../model/probes/internet.ts';
+import { isInternetFault, reachesInternet } from '../../../model/probes/internet.ts';
 import { listProbes } from '../../../model/probes/probes.ts';
 import { probeTargets } from '../../../model/probes/targets.ts';
 import { type Thing, thingOf } from '../../../model/things.ts';
@@ -29,7 +29,7 @@ export function isSeenWorking(
   const { facts, hasSeen, targets } = input;
   if (targets.some(awaitsFirstRead)) return false;
   const [first = '', second = '', third = '', fourth = ''] = subject.keys;
-  if (check === 'InternetUnreachable') return reachesInternet(facts, `${first}/${second}`);
+  if (isInternetFault({ check })) return reachesInternet(facts, `${first}/${second}`);
   switch (subject.kind) {
     case 'instance':
     case 'nic': {
