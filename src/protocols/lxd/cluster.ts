@@ -109,7 +109,12 @@ export class LxdCluster extends AnyServer implements MemberContext {
 
   /** Server information and members, read once per scrape. */
   topology(signal: AbortSignal): Promise<Topology> {
-    return this.#memo.read('topology', this.ages.scrape, () => this.#topology.read(signal));
+    return this.#memo.read('topology', this.ages.scrape, async () => {
+      const topology = await this.#topology.read(signal);
+      // The operations must not be older than the members: see `operations`.
+      this.#memo.forget('operations');
+      return topology;
+    });
   }
 
   projects(signal: AbortSignal): Promise<readonly Project[]> {

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { LxdCluster } from '../../../src/protocols/lxd/cluster.ts';
 import { decodeEvent } from '../../../src/protocols/lxd/events/event.ts';
 import { cluster, serveLxd } from '../../sources/lxd/fake-cluster.ts';
@@ -46,4 +46,21 @@ test.each([
   ['is currently unreadable', 503, ['01a29c6a']],
 ])('an operation that %s does not count as running', async (_, response, ids) => {
   expect(await readOperations(response)).toEqual({ ids, operations: [] });
+});
+
+test('reads the operations again after the members, so that a restore that has just begun is not missed', async () => {
+  vi.useFakeTimers({ toFake: ['performance'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const path = '/1.0/operations?recursion=1&all-projects=true';
+  const http = await serveLxd({ ...cluster, [path]: {} });
+  const client = new LxdCluster({ endpoints: [http.endpoint], maxBodyBytes: 1e6 });
+  onTestFinished(() => client.close().then(http.close));
+  await client.topology(generousTimeout());
+  vi.advanceTimersByTime(600);
+  await client.operations(generousTimeout());
+  // Only the members are now more than a second old.
+  vi.advanceTimersByTime(600);
+  const { length } = http.requests;
+  await client.operations(generousTimeout());
+  expect(http.requests.slice(length)).toEqual(['/1.0/cluster/members?recursion=1', path]);
 });
