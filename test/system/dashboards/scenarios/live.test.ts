@@ -66,7 +66,8 @@ describeLab(['prometheus', 'victoria metrics'], () => {
     reader = new Reader(demo);
     // After an incomplete first scrape, the readiness of some or all members for a reboot is unknown for a minute.
     const allAnswers = 'count(rackwatch_preflight_ready) == count(lxd_cluster_member_info)';
-    const history = `min(count_over_time(rackwatch_target_up[5m])) >= ${MIN_SCRAPES} and on () ${allAnswers}`;
+    const scrapesAtLastMinute = 'last_over_time(min(count_over_time(rackwatch_target_up[5m]))[1m:1m])';
+    const history = `${scrapesAtLastMinute} >= ${MIN_SCRAPES} and on () ${allAnswers}`;
     const isFull = async () => (await demo.prometheus.query(history)).length > 0;
     await until(isFull, { what: 'there is history', everyMs: 1000, timeoutMs: 150_000 });
   }, 180_000);

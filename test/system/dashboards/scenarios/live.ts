@@ -8,8 +8,8 @@ import {
 import { type Choice, resolveVariables, runQuery, type Series } from '../../../labs/dashboards/grafana.ts';
 import type { DemoPrometheus } from '../../../support/labs/demo-prometheus.ts';
 
-/** Time range and step of a graph in seconds. */
-const RANGE = 40;
+/** Time range and step of a graph in seconds. Subqueries have a step at each whole minute, and a range needs one. */
+const RANGE = 60;
 const STEP = 10;
 
 /** Values of Grafana's interval variables for this step. */
