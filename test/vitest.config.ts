@@ -53,6 +53,12 @@ const integration = { ...unit, name: 'integration', include: ['test/integration/
 const emulatedAreas = ['guest', 'vm'];
 const filesOf = (area: string): string => `test/system/${area}/**/*.test.ts`;
 
+/**
+ * This file runs the daemons of three servers, and expects each to answer a single read within the default timeout.
+ * They don't when four other files compete for two cores.
+ */
+const SECOND_DAY = 'test/system/cli/second-day.test.ts';
+
 /** They take an hour and a half, so only `test:faults` runs them. */
 const GENERATED_FAULTS = 'test/explore/faults/**/*.test.ts';
 
@@ -63,7 +69,7 @@ const generatedFaults = {
   testTimeout: 1_800_000,
   hookTimeout: 900_000,
   env: { RACKWATCH_TEST_TIER: 'explore' },
-  sequence: { groupOrder: 9 },
+  sequence: { groupOrder: 40 },
 };
 
 /** The long forms of the scenario replays. No release needs them, so only `test:replays` runs them. */
@@ -75,7 +81,7 @@ const longReplays = {
   include: [LONG_REPLAYS],
   execArgv,
   maxWorkers: 3,
-  sequence: { groupOrder: 10 },
+  sequence: { groupOrder: 41 },
 };
 
 /** `.ci/run` sets the variable if the area `reads` is named. */
@@ -100,19 +106,27 @@ function labProjects(tier: 'labs' | 'system' | 'explore', groupOrder: number, ot
     hookTimeout: timeout,
     env: { RACKWATCH_TEST_TIER: tier },
   };
+  const isolated = {
+    ...common,
+    env: {
+      ...common.env,
+      RACKWATCH_TEST_POOL: isolatedPool.name,
+      RACKWATCH_TEST_LOGS: join(tmpdir(), 'rackwatch-lab/logs'),
+    },
+    pool: isolatedPool,
+    setupFiles,
+  };
+  const later = [...scenarios, SECOND_DAY, ...emulatedAreas.map(filesOf)];
+  const onlyInSystem = [
+    { ...isolated, name: 'system alone', include: [SECOND_DAY], maxWorkers: 1 },
+    ...emulatedAreas.map((area) => ({ ...common, name: `system ${area}`, include: [filesOf(area)], maxWorkers: 2 })),
+  ];
   return [
     {
-      ...common,
+      ...isolated,
       name: tier,
       include: [`test/${tier}/**/*.test.ts`, ...otherFiles],
-      exclude: [...scenarios, ...emulatedAreas.map(filesOf), GENERATED_FAULTS, LONG_REPLAYS, ...omittedReads],
-      env: {
-        ...common.env,
-        RACKWATCH_TEST_POOL: isolatedPool.name,
-        RACKWATCH_TEST_LOGS: join(tmpdir(), 'rackwatch-lab/logs'),
-      },
-      pool: isolatedPool,
-      setupFiles,
+      exclude: [...later, GENERATED_FAULTS, LONG_REPLAYS, ...omittedReads],
       maxWorkers: 5,
       sequence: { groupOrder },
     },
@@ -124,11 +138,8 @@ function labProjects(tier: 'labs' | 'system' | 'explore', groupOrder: number, ot
       maxWorkers: 2,
       sequence: { groupOrder: groupOrder + 1 },
     },
-    ...(tier === 'system' ? emulatedAreas : []).map((area, index) => ({
-      ...common,
-      name: `system ${area}`,
-      include: [filesOf(area)],
-      maxWorkers: 2,
+    ...(tier === 'system' ? onlyInSystem : []).map((project, index) => ({
+      ...project,
       sequence: { groupOrder: groupOrder + 2 + index },
     })),
   ];
@@ -151,9 +162,9 @@ export default defineConfig({
     projects: [
       unit,
       integration,
-      ...labProjects('labs', 1),
-      ...labProjects('system', 3),
-      ...labProjects('explore', 7, withNewestPrograms),
+      ...labProjects('labs', 10),
+      ...labProjects('system', 20),
+      ...labProjects('explore', 30, withNewestPrograms),
       generatedFaults,
       longReplays,
     ].map((test) => ({ test })),

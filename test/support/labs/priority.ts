@@ -1,5 +1,4 @@
 import { spawnSync } from 'node:child_process';
-import { constants, setPriority } from 'node:os';
 
 /**
  * Gives this process and its children real-time priority, for labs with accelerated scenarios. They need little CPU
@@ -11,12 +10,4 @@ export function runFirst(): void {
   const args = ['--rr', '--all-tasks', '--pid', '1', String(process.pid)];
   const { error, status, stderr } = spawnSync('chrt', args, { encoding: 'utf8' });
   if (status !== 0) console.error(`a busy machine may delay this scenario: ${error?.message ?? stderr.trim()}`);
-}
-
-/**
- * Prefers this process and its later children to the test files that run beside it. For commands that start cold and
- * read each target once, within the default timeouts. Only in CI, like `runFirst`.
- */
-export function runBeforeOtherFiles(): void {
-  if (process.env.CI) setPriority(constants.priority.PRIORITY_HIGH);
 }

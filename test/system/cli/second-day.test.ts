@@ -19,7 +19,6 @@ import { addClusterRouter } from '../../support/labs/frr-lxd.ts';
 import { describeLab, run, script } from '../../support/labs/lab.ts';
 import { lxc, startCluster, stopCluster } from '../../support/labs/lxd.ts';
 import { Page } from '../../support/labs/page.ts';
-import { runBeforeOtherFiles } from '../../support/labs/priority.ts';
 import { temporaryFolder } from '../../support/temporary.ts';
 
 // As in the blog series, the control plane is IPv6 only, and the members are not named after their hosts.
@@ -55,7 +54,6 @@ describeLab(['lxd', 'ceph', 'frr', 'bmc'], () => {
     for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
     await startCluster();
     await Promise.all([addClusterRouter(), ceph.start(), startSims(3, { powered: true })]);
-    runBeforeOtherFiles();
   });
   afterAll(async () => {
     await ceph.stop();
