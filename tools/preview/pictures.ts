@@ -82,7 +82,7 @@ async function settle(page: Page): Promise<void> {
   await page.evaluate(async () => {
     await document.fonts.ready;
     let before = -1;
-    for (let still = 0; still < 10; ) {
+    for (let still = 0; still < 10;) {
       await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
       const now = document.body.innerHTML.length;
       still = now === before ? still + 1 : 0;
