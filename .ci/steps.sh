@@ -76,7 +76,8 @@ test_short_tier() {
   lint_shell_scripts
 }
 
-test_on_oldest_node() { test_on_node "$(node -p 'require("./package.json").engines.node.replace(">=", "")')"; }
+# The Node with which the compose.yaml of 0.8 starts this release.
+test_on_oldest_node() { test_on_node 24.21.0; }
 
 # test_on_node VERSION: runs the unit and integration tests with another Node.
 test_on_node() {

@@ -28,7 +28,8 @@ const { outputFiles } = await build({
   splitting: true,
   format: 'esm',
   platform: 'node',
-  target: 'node20',
+  // The oldest Node that src/main.ts accepts.
+  target: 'node24',
   // Most of zod is unused.
   external: Object.keys(dependencies).filter((name) => name !== 'zod'),
   sourcemap: true,

@@ -16,21 +16,12 @@ refuse_node() { echo "cannot include this Node: $1. Pass an archive for Linux fr
 # node_version_of PROGRAM: takes the version from the address of its sources, because it may be of another architecture.
 node_version_of() { { grep -aom 1 'release/v[0-9][0-9.]*/' "$1" || true; } | sed -n '1s/[^0-9.]//gp'; }
 
-# print_launcher_for PROGRAM: before Node 24, Maglev is off, so TurboFan must not wait. Node 20 also rejects that flag.
-print_launcher_for() {
-  if printf '%s\n' 24 "$(node_version_of "$1")" | sort -CV; then
-    cat "$checkout/packaging/launcher.sh"
-  else
-    grep -v -e --invocation-count-for- "$checkout/packaging/launcher.sh"
-  fi
-}
-
 warn_of_old_node() { # PROGRAM
   local included wanted
   included=$(node_version_of "$1")
   wanted=$(<"$checkout/.nvmrc")
   printf '%s\n' "$wanted" "$included" | sort -CV || cat >&2 <<END
-warning: the packages include Node ${included:-of an unknown version}, which may lack the security fixes of $wanted. Node 20 gets none any more.
+warning: the packages include Node ${included:-of an unknown version}, which may lack the security fixes of $wanted.
 It runs with the keys of your cluster, and updates of the system do not replace it.
 Run "nvm install" and build again, or pass an archive from nodejs.org: npm run package -- FOLDER ARCHIVE
 END

@@ -36,8 +36,7 @@ find "$tree/node_modules" -type f -executable -exec chmod -x {} +
 
 install -D "$node" "$tree/node/node"
 install -m 644 "$licence" "$tree/node/LICENSE"
-print_launcher_for "$node" >"$work/launcher"
-for program in bin/rackwatch bin/rackwatch-reboot libexec/healthy; do install -D "$work/launcher" "$tree/$program"; done
+for program in bin/rackwatch bin/rackwatch-reboot libexec/healthy; do install -D packaging/launcher.sh "$tree/$program"; done
 cp -r packaging/systemd "$tree/"
 # Fails if that Node is too old.
 [ "$architecture" != "$(architecture_of "$BASH")" ] || "$tree/bin/rackwatch" version >/dev/null

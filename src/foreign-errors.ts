@@ -19,6 +19,7 @@ const reasons: readonly (readonly [RegExp, string])[] = [
   [/^UND_ERR_RES_EXCEEDED_MAX_SIZE$/, 'the response is too large'],
   [/^UND_ERR_RES|^Z_(DATA|BUF)_ERROR$/, 'the response is damaged or incomplete'],
   [/^(HPE_|UND_ERR_HEADERS_OVERFLOW)/, 'the server does not speak HTTP, or requires TLS'],
+  [/^UND_ERR_REDIRECT_MAX$/, 'the server redirects too often'],
   [/^UND_ERR_(ABORTED|CLOSED|DESTROYED)$/, 'rackwatch cancelled the request'],
   [/WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG|HTTP_REQUEST/, 'the server does not speak TLS'],
   [/ALERT_CERTIFICATE_EXPIRED/, 'the server rejects our certificate as expired: check its dates and the clocks'],

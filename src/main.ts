@@ -1,10 +1,10 @@
 #!/usr/bin/env node
 // No static imports and no new syntax: an old Node version must still be able to print the message below.
-const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-if (major > 20 || (major === 20 && minor >= 19)) {
+// The compose.yaml of 0.8 and older starts this package with Node 24, until `configure` has replaced it.
+if (Number.parseInt(process.versions.node, 10) >= 24) {
   // Node exits with this code if the event loop is empty before the command has ended.
   process.exitCode = 1;
-  // Each small buffer keeps its whole pool alive, and Node 24.21 has pools of 64 kB (nodejs/node#63597).
+  // Each small buffer keeps its whole pool alive, and Node has pools of 64 kB (nodejs/node#63597).
   Buffer.poolSize = 8192;
   const sighupSetup = process.argv[2] === 'serve' ? import('./cli/sighup.ts') : Promise.resolve();
   void sighupSetup
@@ -13,7 +13,7 @@ if (major > 20 || (major === 20 && minor >= 19)) {
     .then((code) => process.exit(code));
 } else {
   process.stderr.write(
-    `rackwatch: Node ${process.versions.node} is too old: install 20.19 or newer (https://nodejs.org, or NodeSource for Debian and Ubuntu)\n`,
+    `rackwatch: Node ${process.versions.node} is too old: install 26 or newer (https://nodejs.org, or NodeSource for Debian and Ubuntu)\n`,
   );
   process.exit(1);
 }

@@ -244,6 +244,11 @@ describe('what may only shrink', () => {
   });
 });
 
+test('each property is awaited, because its test would otherwise pass without it', () => {
+  const hasIgnoredProperty = (file: string) => /(?<!(?:await|return|=>)\s+|expect\()\bfc\.assert\(/.test(read(file));
+  expect(filesBelow('test', '.ts').filter(hasIgnoredProperty)).toEqual([]);
+});
+
 const pages = [
   'README.md',
   'CONTRIBUTING.md',

@@ -156,8 +156,6 @@ export default defineConfig({
     root: pathOf('..'),
     globalSetup: [pathOf('support/build.ts')],
     sequence: { sequencer: FileOrder },
-    // Keeps translated modules for the next run.
-    experimental: { fsModuleCache: true },
     reporters: ['default', pathOf('support/labs/totals-reporter.ts')],
     projects: [
       unit,

@@ -21,7 +21,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 360
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       # The labs create namespaces and mounts, and their daemons need an init process and a real file system.
       options: --privileged --init
       volumes: ["labs:/tmp"]

@@ -27,7 +27,7 @@ export function readLimited(file: string, maxBytes: number): Buffer {
 /** Reads from the current position of an open file. */
 function readRest(descriptor: number, file: string, maxBytes: number): Buffer {
   const chunks: Buffer[] = [];
-  for (let total = 0; total <= maxBytes; ) {
+  for (let total = 0; total <= maxBytes;) {
     const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
     const length = readSync(descriptor, chunk);
     if (length === 0) return Buffer.concat(chunks);

@@ -29,7 +29,7 @@ interface PendingComparison {
   readonly password: string;
   readonly hash: string;
   readonly resolve: (isMatch: boolean) => void;
-  readonly reject: (error: Error) => void;
+  readonly reject: (error: unknown) => void;
 }
 
 /** Compares bcrypt hashes one at a time. Clients take turns, so that one client cannot hold up the others. */

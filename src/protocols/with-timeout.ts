@@ -1,9 +1,6 @@
 import { setMaxListeners } from 'node:events';
 
-/**
- * Returns a signal that aborts when `signal` does, or after `ms`. `AbortSignal.any` with `AbortSignal.timeout` is not
- * used, because Node 20 garbage-collects an unreferenced timeout signal, which then never fires.
- */
+/** Returns a signal that aborts when `signal` does, or after `ms`. Unlike `AbortSignal.timeout`, it follows simulated time. */
 export const withTimeout = (signal: AbortSignal, ms: number): AbortSignal => startTimeout(signal, ms).signal;
 
 /** Like `withTimeout`, but stops the timer once the work has succeeded. It must leave nothing running. */
@@ -20,7 +17,7 @@ export async function runWithTimeout<T>(
 
 /**
  * Runs `work` with a signal that aborts when one of `signals` does. Use it instead of `AbortSignal.any` if one of them
- * lives long, because Node 20 keeps an entry in that signal for every call.
+ * lives long, because Node keeps each combined signal that still has a listener.
  */
 export async function runWithSignals<T>(
   signals: readonly AbortSignal[],

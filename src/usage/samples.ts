@@ -39,7 +39,7 @@ function visitLines(text: string, name: string, labelNames: readonly string[], l
 /** Reads `a="1",b="2"` between two positions. The text is rackwatch's own output, so it is well-formed. */
 function readLabels(text: string, from: number, to: number, names: readonly string[], values: string[]): void {
   values.fill('');
-  for (let at = from; at < to; ) {
+  for (let at = from; at < to;) {
     const equals = text.indexOf('=', at);
     const quote = findClosingQuote(text, equals + 2);
     if (equals < 0 || quote < 0) return;

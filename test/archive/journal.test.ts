@@ -1,6 +1,6 @@
 import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { archiveLimits, Journal, KEPT_MS } from '../../src/archive/journal.ts';
 import { type SeriesId, ValueFiles } from '../../src/archive/values.ts';
@@ -39,11 +39,11 @@ test('a file that is cut at any byte keeps its whole records, and is only append
   }
 });
 
-test('a changed byte costs the records beside it, and changes none', () => {
+test('a changed byte costs the records beside it, and changes none', async () => {
   const { add, file, journal } = open();
   for (let n = 0; n < 10; n++) add(n);
   const [bytes, written] = [readFileSync(file), journal.read('a', MONDAY)];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(bytes.length - 1), fc.nat(255), (index, byte) => {
       writeFileSync(file, bytes.with(index, byte));
       const read = journal.read('a', MONDAY);
@@ -93,10 +93,10 @@ test('the oldest weeks make room at the size limit', () => {
   expect(journal.weeks()).toEqual([3, 4, 5].map((week) => MONDAY + week * WEEK_MS));
 });
 
-test('values return with four digits and in their own series, while series come and go', () => {
+test('values return with four digits and in their own series, while series come and go', async () => {
   const value = fc.oneof(fc.integer({ min: -50, max: 50 }), fc.double({ min: 1e-6, max: 1e16, noNaN: true }));
   const hour = fc.array(fc.option(value, { nil: undefined, freq: 8 }), { minLength: 12, maxLength: 12 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(hour, { minLength: 1, maxLength: 8 }), (hours) => {
       const files = new ValueFiles(open().journal);
       const ids = Array.from({ length: 12 }, (_, index): SeriesId => ['volumeUsed', `p/"${index}`]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withSeveralServers } from '../../src/checks/framework/applies.ts';
 import { faults as definitions } from '../../src/checks/index.ts';
@@ -67,7 +67,7 @@ function observeServer(cluster: Cluster): ObservedCluster {
 
 const faultNames = Object.keys({ ...memberFaults, ...limitFaults, ...powerFaults, ...serverFaults });
 
-test.each(faultNames)('the commands speak of one server: %s', (name) => {
+test.each(faultNames)('the commands speak of one server: %s', async (name) => {
   const property = fc.property(fc.gen(), (value) => {
     const dice = createDice(value, (kind) => kind === 'copies on one host');
     const cluster = createCluster(dice);
@@ -77,7 +77,7 @@ test.each(faultNames)('the commands speak of one server: %s', (name) => {
     faults[name]?.(cluster, dice);
     expect(misplacedIn(wordsAfter(healthy, observeServer(cluster), 'amber'))).toEqual([]);
   });
-  fc.assert(property, { numRuns: 2, endOnFailure: true });
+  await fc.assert(property, { numRuns: 2, endOnFailure: true });
 });
 
 test('the commands speak of one server while it is silent', () => {

@@ -59,7 +59,7 @@ export async function startService({ file, port, time }: Awaited<ReturnType<type
     server,
     stop,
     async pass(seconds: number, scrapes: 'scraped' | 'unscraped' = 'scraped') {
-      for (const end = time.aheadMs + 1000 * seconds; time.aheadMs < end; ) {
+      for (const end = time.aheadMs + 1000 * seconds; time.aheadMs < end;) {
         time.aheadMs += STEP_MS;
         await step(scrapes === 'scraped');
       }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { cleanText, cleanTexts } from '../../src/engine/clean-text.ts';
 
@@ -11,9 +11,9 @@ test.each([
   expect(cleanText(text)).toBe(expected);
 });
 
-test('any text can be a part of a URL, and has no control character', () => {
+test('any text can be a part of a URL, and has no control character', async () => {
   const codeUnit = fc.integer({ min: 0, max: 0xffff }).map((code) => String.fromCharCode(code));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: codeUnit, size: 'large' }), (text) => {
       expect(decodeURIComponent(encodeURIComponent(cleanText(text)))).not.toMatch(/\p{Cc}/u);
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ObservedCluster, ObservedTarget } from './targets.ts';
 
 /** Generates facts of healthy and faulty racks with the members a, b, … and optional parts. */

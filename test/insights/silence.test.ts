@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { healed } from '../../src/insights/healing.ts';
 import { instances } from '../../src/insights/instances.ts';
@@ -51,8 +51,8 @@ const all = (facts: Record<string, object>, reached: Reachability) =>
 const value = (lines: readonly string[], series: string) =>
   lines.find((line) => line.startsWith(`${series} `))?.split(' ')[1];
 
-test('a silent source has no samples', () => {
-  fc.assert(
+test('a silent source has no samples', async () => {
+  await fc.assert(
     fc.property(lxd, bmc, reachability, (knownLxd, knownBmc, reached) => {
       expect(all({ bmc: knownBmc }, reached)).toEqual([]);
       const withoutBmcs = derive(healed, { lxd: knownLxd }, {}, reached);
@@ -65,8 +65,8 @@ test('a silent source has no samples', () => {
 
 type Known = typeof lxd extends fc.Arbitrary<infer T> ? T : never;
 
-test('only members that LXD lists have samples', () => {
-  fc.assert(
+test('only members that LXD lists have samples', async () => {
+  await fc.assert(
     fc.property(lxd, bmc, reachability, (known, knownBmc, reached) => {
       const lines = all({ lxd: known, bmc: knownBmc }, reached).filter((line) => line.startsWith('rackwatch_member_'));
       const listed = new Set(known.members?.map((member) => member.name));
@@ -75,7 +75,7 @@ test('only members that LXD lists have samples', () => {
   );
 });
 
-test('all samples of a member are consistent', () => {
+test('all samples of a member are consistent', async () => {
   const check = (lines: readonly string[], member: string, known: Known, poweredMember: string | undefined) => {
     const series = (family: string, more = '') => `rackwatch_member_${family}{member="${member}"${more}}`;
     const inMaintenance = value(lines, series('maintenance'));
@@ -87,7 +87,7 @@ test('all samples of a member are consistent', () => {
     );
     expect(present).toHaveLength(Number(inMaintenance));
   };
-  fc.assert(
+  await fc.assert(
     fc.property(lxd, bmc, reachability, (known, knownBmc, reached) => {
       const lines = all({ lxd: known, bmc: knownBmc }, reached);
       for (const { name: member } of known.members ?? [])
@@ -96,8 +96,8 @@ test('all samples of a member are consistent', () => {
   );
 });
 
-test('an instance that is down was expected to run, and instances on an absent member are unknown', () => {
-  fc.assert(
+test('an instance that is down was expected to run, and instances on an absent member are unknown', async () => {
+  await fc.assert(
     fc.property(lxd, reachability, (known, reached) => {
       const lines = derive(instances, { lxd: known }, {}, reached);
       for (const instance of known.instances ?? []) {

@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
@@ -8,18 +8,14 @@ import { temporaryFolder } from '../support/temporary.ts';
 import { dockerfile } from './image.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
-const shippedVersion = readFileSync(`${root}.nvmrc`, 'utf8').trim();
 
-/** What the launcher of a package with this Node version passes to Node. Later flags override earlier ones. */
-function launch(command: string, env = {}, version = shippedVersion) {
+/** What the launcher of a package passes to Node. Later flags override earlier ones. */
+function launch(command: string, env = {}) {
   const folder = temporaryFolder();
   const [node, launcher] = [join(folder, 'node/node'), join(folder, 'bin/rackwatch')];
   for (const name of ['node', 'bin']) mkdirSync(join(folder, name));
-  // The build takes the version from this address.
-  const script = `#!/bin/sh\n# https://nodejs.org/download/release/v${version}/\necho "$NODE_OPTIONS" "$@"; env\n`;
-  writeFileSync(node, script, { mode: 0o755 });
-  const build = ['-c', '. "$0"; print_launcher_for "$1"', `${root}packaging/lib.sh`, node];
-  writeFileSync(launcher, execFileSync('bash', build));
+  writeFileSync(node, '#!/bin/sh\necho "$NODE_OPTIONS" "$@"; env\n', { mode: 0o755 });
+  copyFileSync(`${root}packaging/launcher.sh`, launcher);
   const output = execFileSync('/bin/sh', [launcher, command], { env, encoding: 'utf8' });
   const [words = '', ...variables] = output.split('\n');
   return { flags: words.split(' ').filter((word) => word.startsWith('--')), variables };
@@ -40,13 +36,8 @@ test('other commands get neither', () => {
   expect(launch('status')).toEqual({ flags: [], variables: expect.not.arrayContaining([MALLOC_SETTING]) });
 });
 
-test.each(['20.20.2', '22.24.0'])('a package with Node %s, which has no Maglev, does not delay TurboFan', (version) => {
-  const expected = NODE_FLAGS.filter((flag) => !/maglev|turbofan/.test(flag));
-  expect(launch('serve', {}, version).flags).toEqual(expected);
-});
-
 test('this Node accepts the flags of a package that includes it', () => {
-  const { flags } = launch('serve', {}, process.versions.node);
+  const { flags } = launch('serve');
   const result = spawnSync(process.execPath, [...flags, '--eval', '0'], { encoding: 'utf8' });
   expect(result).toMatchObject({ status: 0, stderr: '' });
 });

@@ -24,7 +24,7 @@ test('.nvmrc names the Node of the image', () => {
   expect([...new Set(stages)]).toEqual([`FROM node:${wanted}-slim`]);
 });
 
-test.each(['20.20.2', '24.3.0'])('a build with Node %s says what that means', (version) => {
+test.each(['24.24.0', '26.3.0'])('a build with Node %s says what that means', (version) => {
   expect(warningFor(version)).toContain(`include Node ${version}, which may lack the security fixes of ${wanted}`);
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Preflight, preparePreflight } from '../../src/preflight/preflight.ts';
 import { type Cluster, createCluster, observe } from '../checks/clusters/cluster.ts';
@@ -12,7 +12,7 @@ const ask = (cluster: Cluster, member: string): Preflight =>
   preparePreflight(inputOf(observe(cluster), { nowMs }))(member);
 
 /** Any cluster of at least two members. One is in this state, and its instances have moved or stopped. */
-function expectOfAny(state: Partial<Member>, check: (away: Preflight, other: Preflight) => void): void {
+async function expectOfAny(state: Partial<Member>, check: (away: Preflight, other: Preflight) => void): Promise<void> {
   const property = fc.property(fc.gen(), (value) => {
     const cluster = createCluster(anyKind(value));
     const { instances, members } = cluster.members;
@@ -23,7 +23,7 @@ function expectOfAny(state: Partial<Member>, check: (away: Preflight, other: Pre
     Object.assign(away, state);
     check(ask(cluster, away.name), ask(cluster, other.name));
   });
-  fc.assert(property, { numRuns: 40 });
+  await fc.assert(property, { numRuns: 40 });
 }
 
 const off = { hasPower: false, isRunning: false };

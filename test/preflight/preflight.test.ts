@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { listLayers } from '../../src/model/watching/layers.ts';
 import { targetsOf } from '../checks/judging.ts';
@@ -30,10 +30,10 @@ test('a yes lists its conditions with their numbers, and what belongs to the mem
   });
 });
 
-test('the order of things does not matter', () => {
+test('the order of things does not matter', async () => {
   const instances = names.map((name, index) => instance(`i${index}`, name));
   const answer = ask({ lxd: lxd({ instances }), ceph: ceph() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.shuffledSubarray(instances, { minLength: instances.length }), (shuffled) => {
       expect(ask({ lxd: lxd({ instances: shuffled }), ceph: ceph() })).toEqual(answer);
     }),

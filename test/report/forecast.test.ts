@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FORECAST_DAYS, forecast, measureGrowth } from '../../src/report/forecast.ts';
 
@@ -88,8 +88,8 @@ test.each<[string, Shapes[]]>([
   ['noise in a short history', [noise(20), young]],
   ['growth that has stopped', [stopped, noise(0.2)]],
   ['growth that has stopped below a weekly pattern', [stopped, weekly]],
-])('no forecast for %s', (_, parts) => {
-  forAll(parts, (drawn) => expect(forecastOf(drawn)).toBeUndefined());
+])('no forecast for %s', async (_, parts) => {
+  await forAll(parts, (drawn) => expect(forecastOf(drawn)).toBeUndefined());
 });
 
 test.each<[string, Shapes[]]>([
@@ -106,8 +106,8 @@ test.each<[string, Shapes[]]>([
   ['growth below a weekly pattern with a copy', [steady, weekly, copy]],
   ['growth with a copy', [steady, nightly, copy]],
   ['growth with a cleanup', [steady, nightly, cleanup]],
-])('the rate of %s', (_, parts) => {
-  forAll(parts, (drawn) => expect(Math.abs((forecastOf(drawn)?.bytesPerDay ?? 0) / GIB - 1)).toBeLessThan(0.1));
+])('the rate of %s', async (_, parts) => {
+  await forAll(parts, (drawn) => expect(Math.abs((forecastOf(drawn)?.bytesPerDay ?? 0) / GIB - 1)).toBeLessThan(0.1));
 });
 
 const pastChange = change(int(-200, 200), int(0, NOW - 54));
@@ -117,8 +117,8 @@ test.each<[string, number, Shapes[]]>([
   ['a nightly pattern', 1.1, [steady, nightly, young]],
   ['a nightly pattern with a copy or cleanup', 1.1, [steady, nightly, pastChange]],
   ['a weekly pattern', 7.1, [steady, weekly]],
-])('%s is full when its peak reaches the size, within %d days', (_, days, parts) => {
-  forAll(parts, (drawn) => {
+])('%s is full when its peak reaches the size, within %d days', async (_, days, parts) => {
+  await forAll(parts, (drawn) => {
     let hours = 0;
     while (usedAt(drawn, NOW + hours) < usedAt(drawn, NOW) + 60 * GIB) hours++;
     expect(Math.abs((forecastOf(drawn)?.daysLeft ?? 0) - hours / 24)).toBeLessThan(days);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { renderRuleFiles } from '../../src/rules/render.ts';
@@ -12,7 +12,7 @@ const pieces = [
   ...['#', ': ', '- ', '---', ',', '[', '{', '}', '"', "'", '\\', '*a', '&a', '!', '>', '%'],
 ];
 
-test('any text stays text in a label, an annotation and a comment', () => {
+test('any text stays text in a label, an annotation and a comment', async () => {
   const texts = fc.array(fc.constantFrom(...pieces), { maxLength: 6 }).map((list) => list.join(''));
   const property = fc.property(texts, (text) => {
     const rule = { alert: 'A', expr: 'up', labels: { cluster: text }, annotations: { summary: text, verdict: text } };
@@ -25,7 +25,7 @@ test('any text stays text in a label, an annotation and a comment', () => {
     // The parser of Prometheus rejects these, or reads them as line breaks.
     expect(written.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\u2028]/u);
   });
-  fc.assert(property, { numRuns: 500 });
+  await fc.assert(property, { numRuns: 500 });
 });
 
 test('each file defines its shared annotations once, with anchors of its own', () => {

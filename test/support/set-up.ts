@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll } from 'vitest';
 import { seed } from './seed.ts';
 import { noWork } from './work/counts.ts';

@@ -28,7 +28,7 @@ function changedFiles(): string[] {
 
 /** Deterministic random numbers from 0 to 1. */
 function* randomNumbers(seed: number): Generator<number, never> {
-  for (let state = seed; ; ) {
+  for (let state = seed; ;) {
     state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
     yield state / 2 ** 32;
   }

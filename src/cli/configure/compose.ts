@@ -16,7 +16,7 @@ interface Service {
 }
 
 /** The base of rackwatch's own image. The installed package is mounted into it, so nothing has to be built. */
-export const NODE_IMAGE = 'node:24.24.0-slim';
+export const NODE_IMAGE = 'node:26.15.1-slim';
 
 /** A service of the shipped docker-compose.yml, with the defaults of its variables and the configured addresses. */
 export function shippedService(name: string, { links }: Config): Service {

@@ -50,7 +50,7 @@ function openLines(input: Input, output: NodeJS.WritableStream) {
   const read = async (question: string, isSecret = false): Promise<string | undefined> => {
     isEchoOn = !isSecret;
     readline.setPrompt(question);
-    // A pipe can end before its answers are used. In Node 24 and later, `prompt` then throws.
+    // A pipe can end before its answers are used. `prompt` then throws.
     if (isClosed || isSecret) output.write(question);
     else readline.prompt();
     const { done, value } = await answers.next();

@@ -8,7 +8,7 @@ export async function startDnsServer(
 ): Promise<RunningServer> {
   const tcpServer = createServer((connection) => {
     connection.on('error', () => undefined);
-    connection.once('data', (message) => {
+    connection.once('data', (message: Buffer) => {
       const response = reply(message.subarray(2));
       const length = Buffer.alloc(2);
       length.writeUInt16BE(response?.length ?? 0);

@@ -80,7 +80,7 @@ const MAX_VALUES = 2_000_000;
 /** Older rows are as long as the steps of the graph that shows them. */
 function listRows(nowMs: number, seriesCount: number): readonly Period[] {
   const rows: Period[] = [];
-  for (let fromMs = gridUntil(ranges.year, nowMs).fromMs; fromMs < nowMs; ) {
+  for (let fromMs = gridUntil(ranges.year, nowMs).fromMs; fromMs < nowMs;) {
     const days = Math.floor(nowMs / DAY_MS) - Math.floor(fromMs / DAY_MS);
     const toMs = Math.min(nowMs, fromMs + ranges[days > 30 ? 'year' : days > 7 ? 'month' : 'week'].stepMs);
     rows.push({ fromMs, toMs });

@@ -71,7 +71,7 @@ export interface Element {
 /** Decodes consecutive elements. Throws if the bytes are truncated. */
 export function decodeAll(bytes: Buffer): readonly Element[] {
   const elements: Element[] = [];
-  for (let offset = 0; offset < bytes.length; ) {
+  for (let offset = 0; offset < bytes.length;) {
     const tag = bytes.readUInt8(offset);
     const firstLengthByte = bytes.readUInt8(offset + 1);
     const extraLengthBytes = firstLengthByte > 0x80 ? firstLengthByte - 0x80 : 0;

@@ -43,7 +43,7 @@ type LabelsAndValue = Omit<TextSample, 'name'>;
 function parseEscaped(line: string, from: number): LabelsAndValue | undefined {
   const labels = new Map<string, string>();
   let at = from;
-  for (let hasMore = true; hasMore; ) {
+  for (let hasMore = true; hasMore;) {
     labelPair.lastIndex = at;
     const match = labelPair.exec(line) as unknown as [string, string, string, string] | null;
     if (!match) break;

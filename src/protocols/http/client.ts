@@ -54,6 +54,7 @@ export class HttpClient {
     this.#options = options;
     this.#pool = new Pool(socketPathOf(endpoint) === undefined ? endpoint : 'http://localhost', {
       connections,
+      allowH2: false,
       connect: createConnector(endpoint, options),
       ...keepAliveOptions(keepAliveMs),
     });

@@ -57,7 +57,7 @@ function hmac({ name }: HashAlgorithm, key: Uint8Array | KeyObject, chunks: read
  */
 export function decodeCipherSuites(records: Uint8Array): CipherSuite[] {
   const suites: CipherSuite[] = [];
-  for (let i = 0; i < records.length; ) {
+  for (let i = 0; i < records.length;) {
     const startByte = records[i] as number;
     if (startByte !== 0xc0 && startByte !== 0xc1) {
       i++;

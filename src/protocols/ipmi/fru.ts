@@ -72,7 +72,7 @@ export async function readFru(ask: Ask, fruDeviceId = 0): Promise<FruInventory |
 /** Sends Read FRU Data (IPMI 2.0 §34.2). Offsets and lengths are in bytes or words, depending on the device. */
 async function readBytes(ask: Ask, fruDeviceId: number, size: number, unitBytes: number): Promise<Buffer> {
   const chunks: Buffer[] = [];
-  for (let offset = 0; offset < size; ) {
+  for (let offset = 0; offset < size;) {
     const start = offset / unitBytes;
     const count = Math.ceil(Math.min(BYTES_PER_READ, size - offset) / unitBytes);
     const data = await ask(storageRequest(0x11, [fruDeviceId, start & 0xff, start >> 8, count]));

@@ -77,7 +77,7 @@ export class SdrReader {
     this.#timeoutCount = 0;
     this.#reservationCount = 0;
     await this.#reserve(ask);
-    for (let id: number | undefined = 0; id !== undefined && id !== END_OF_LIST_ID && !seen.has(id); ) {
+    for (let id: number | undefined = 0; id !== undefined && id !== END_OF_LIST_ID && !seen.has(id);) {
       seen.add(id);
       if (seen.size > MAX_RECORDS) throw new SourceError('too_large', `more than ${MAX_RECORDS} sensor data records`);
       try {

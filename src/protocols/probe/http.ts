@@ -57,7 +57,7 @@ export function askHttp(socket: Socket, question: HttpQuestion): Promise<Incomin
 }
 
 /**
- * Node 24.24 drops a connection on which the server has already sent something. A probe has to judge those bytes, such
+ * Node drops a connection on which the server has already sent something. A probe has to judge those bytes, such
  * as the banner of a mail server, so this stream only shows them once it is read.
  */
 function readOnDemand(socket: Socket): Duplex {

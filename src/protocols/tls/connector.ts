@@ -37,6 +37,8 @@ export function createConnector(
       timeout: CONNECT_TIMEOUT_MS,
       // Disables session resumption, because the server sends no certificate in a resumed session.
       maxCachedSessions: 0,
+      // The clients limit the load on a server by their number of connections, which HTTP/2 would multiplex.
+      allowH2: false,
     });
   const normalizedPin = pin === undefined ? undefined : normalizeFingerprint(pin);
   return (options, callback) => {

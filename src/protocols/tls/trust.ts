@@ -40,7 +40,7 @@ export function trustFor({ ca, identity, pin }: TrustOptions = {}): Trust {
     ca: ofHost ? undefined : [ca ?? ''],
     allowPartialTrustChain: true,
   });
-  // Unlike the option `ca`, this adds to the CAs of Node, which all contexts share. Node 20 has no other way to do so.
+  // Unlike the option `ca`, this adds to the CAs of Node, which all contexts share.
   for (const pem of ofHost?.added ?? []) context.context.addCACert(pem);
   const trust = { context, anchors: ofHost?.anchors ?? splitCertificates(ca ?? '').map(toDer) };
   if (cache.size >= MAX_CACHED) cache.clear();

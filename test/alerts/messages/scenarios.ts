@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Scenario } from '../../../src/demo/scenario.ts';
 import { findScenario, scenarios } from '../../../src/demo/scenarios/index.ts';
+import { draw } from '../../support/draw.ts';
 import { describeLab } from '../../support/labs/lab.ts';
 import { isOutage, isSimple } from '../../support/scenarios/expectations.ts';
 import { cheapLxd, type Setup, setupOf } from '../../support/scenarios/setups.ts';
-import { seed } from '../../support/seed.ts';
 import { stepsOfFault } from '../replay/recording.ts';
 import { listViolations } from './law.ts';
 import { describeMessage, describePage, messagesOf, sentTo } from './play.ts';
@@ -71,19 +71,13 @@ export const otherScenarios = withoutStops.filter((one) => !isSimple(one) && !sa
 const simpleOutages = withoutStops.filter((scenario) => isOutage(scenario) && scenario.steps.length === 2);
 
 /** In turn, the second fault begins during the first one, and after its repair. */
-export const pairs = fc
-  .sample(
-    fc.tuple(fc.shuffledSubarray(simpleOutages, { minLength: 2, maxLength: 2 }), fc.integer({ min: 0, max: 120 })),
-    {
-      seed,
-      numRuns: 16,
-      unbiased: true,
-    },
-  )
-  .map(([played, seconds], index) => ({
-    played,
-    offset: index % 2 === 0 ? 150 + seconds : FAULT_SECONDS + 45 + 2 * seconds,
-  }));
+export const pairs = draw(
+  fc.tuple(fc.shuffledSubarray(simpleOutages, { minLength: 2, maxLength: 2 }), fc.integer({ min: 0, max: 120 })),
+  16,
+).map(([played, seconds], index) => ({
+  played,
+  offset: index % 2 === 0 ? 150 + seconds : FAULT_SECONDS + 45 + 2 * seconds,
+}));
 
 export function testPairs(selected: typeof pairs): void {
   describeLab('promtool', () => {

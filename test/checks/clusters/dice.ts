@@ -1,4 +1,4 @@
-import fc, { type GeneratorValue } from 'fast-check';
+import * as fc from 'fast-check';
 import type { Kind } from './kinds.ts';
 
 /** Random choices that fast-check can repeat and shrink. */
@@ -11,7 +11,7 @@ export interface Dice {
   is(kind: Kind): boolean;
 }
 
-export const createDice = (value: GeneratorValue, isWanted: (kind: Kind) => boolean): Dice => {
+export const createDice = (value: fc.GeneratorValue, isWanted: (kind: Kind) => boolean): Dice => {
   const count = (min: number, max: number) => value(fc.integer, { min, max });
   const known = new Map<Kind, boolean>();
   return {

@@ -1,4 +1,4 @@
-import fc, { type GeneratorValue } from 'fast-check';
+import * as fc from 'fast-check';
 import type { WatchedTarget } from '../../../src/checks/framework/check.ts';
 import type { DatedFinding } from '../../../src/checks/framework/finding.ts';
 import { createLimits, defaultLimits } from '../../../src/checks/framework/limits.ts';
@@ -15,7 +15,7 @@ import type { Kind } from './kinds.ts';
 import { NOW_SECONDS } from './members.ts';
 
 /** A property that checks must have for any cluster. Returns a text for each violation. */
-export type Property = (value: GeneratorValue) => readonly string[];
+export type Property = (value: fc.GeneratorValue) => readonly string[];
 
 const nowMs = NOW_SECONDS * 1000;
 
@@ -41,7 +41,7 @@ export const describe = ({ check, state, text, thing }: DatedFinding): string =>
   `${check} ${thing} is ${state}: ${text}`;
 
 /** Random clusters. Each property has a probability of one in four. */
-export const anyKind = (value: GeneratorValue): Dice => createDice(value, () => value(isOneInFour));
+export const anyKind = (value: fc.GeneratorValue): Dice => createDice(value, () => value(isOneInFour));
 
 const isOneInFour = () => fc.integer({ min: 0, max: 3 }).map((number) => number === 0);
 

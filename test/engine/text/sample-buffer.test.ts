@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { gauge } from '../../../src/engine/metric.ts';
 import { expose } from '../../../src/engine/text/exposition.ts';
@@ -48,14 +48,14 @@ test('a label that a server sent as a number is written as text', () => {
   expect(textOf(buffer)).toContain('\nsize_bytes{pool="7",disk="a"} 1\n');
 });
 
-test('samples are written and counted like rendered series, also at the end of a chunk', () => {
+test('samples are written and counted like rendered series, also at the end of a chunk', async () => {
   const text = fc.oneof(
     fc.constantFrom('', 'a', 'a b', 'a\nb', 'a\x7f', 'ä'),
     fc.string(),
     fc.nat(2100).map((length) => 'x'.repeat(length)),
   );
   const samples = fc.array(fc.record({ pool: text, disk: text, value: fc.integer() }), { size: 'medium' });
-  fc.assert(
+  await fc.assert(
     fc.property(samples, (all) => {
       const buffer = new SampleBuffer();
       for (const { value, ...labels } of all) buffer.emit(size, labels, value);

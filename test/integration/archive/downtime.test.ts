@@ -1,5 +1,5 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Journal } from '../../../src/archive/journal.ts';
 import { noTimes, UptimeFile } from '../../../src/archive/uptime.ts';
@@ -114,7 +114,7 @@ test('the instances are down in a total outage', () => {
   expectOneFigure(serving);
 });
 
-test('for any faults, pauses and restarts, an instance is down as long as its outages, also without its rows', () => {
+test('for any faults, pauses and restarts, an instance is down as long as its outages, also without its rows', async () => {
   const step = fc.record({
     observed: fc.constantFrom('up', 'down', 'deadMember'),
     minutes: fc.constantFrom(0.25, 1, 3, 30),
@@ -133,7 +133,7 @@ test('for any faults, pauses and restarts, an instance is down as long as its ou
       expect(uptime.find(({ name }) => name === 'p/web')?.times.down).toBeCloseTo(outageMs, -1);
     }
   });
-  fc.assert(property, { numRuns: 20 });
+  await fc.assert(property, { numRuns: 20 });
 });
 
 test.each<[string, (serving: Serving) => Serving]>([

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { faults } from '../../checks/clusters/cluster.ts';
 import { type Kind, kinds } from '../../checks/clusters/kinds.ts';
@@ -19,11 +19,11 @@ import {
 import { sameFindings } from '../../checks/clusters/same.ts';
 
 function expectProperty(name: string, property: Property, numRuns: number): void {
-  test(name, () => {
+  test(name, async () => {
     const assertion = fc.property(fc.gen(), (value) => {
       expect(property(value)).toEqual([]);
     });
-    fc.assert(assertion, { numRuns });
+    await fc.assert(assertion, { numRuns });
   });
 }
 

@@ -38,7 +38,7 @@ describe.each(['lxd', 'incus'] as const)('a single server with %s', (server) => 
     });
     onTestFinished(() => demo.close());
     const findingsAfter = async (seconds: number) => {
-      for (const endMs = Date.now() + seconds * 1000; Date.now() < endMs; ) {
+      for (const endMs = Date.now() + seconds * 1000; Date.now() < endMs;) {
         await passTimeTo(Date.now() + 5000);
         await demo.render();
       }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { redundancy } from '../../../src/insights/redundancy.ts';
 import { survival } from '../../../src/insights/survival.ts';
@@ -22,8 +22,8 @@ function expectNoRise(before: Record<string, number[]>, after: Record<string, nu
   }
 }
 
-test('the loss of a member never increases the number of tolerated failures', () => {
-  fc.assert(
+test('the loss of a member never increases the number of tolerated failures', async () => {
+  await fc.assert(
     fc.property(rackAndMember, ({ observed, member }) => {
       expectNoRise(ledgerOf(observed, options), ledgerOf(withoutMember(observed, member), options), 3);
     }),
@@ -31,8 +31,8 @@ test('the loss of a member never increases the number of tolerated failures', ()
   );
 });
 
-test('a loss that the cluster does not survive is not survived after another loss either', () => {
-  fc.assert(
+test('a loss that the cluster does not survive is not survived after another loss either', async () => {
+  await fc.assert(
     fc.property(rackAndMember, ({ observed, member }) => {
       const lost = withoutMember(observed, member);
       // Existing losses do not count again.
@@ -44,8 +44,8 @@ test('a loss that the cluster does not survive is not survived after another los
   );
 });
 
-test('the number of tolerated failures is that of units beyond the minimum', () => {
-  fc.assert(
+test('the number of tolerated failures is that of units beyond the minimum', async () => {
+  await fc.assert(
     fc.property(rackFacts, ({ observed }) => {
       for (const [current, , minimum, tolerated] of Object.values(ledgerOf(observed, options))) {
         expect(tolerated).toBe((current as number) - (minimum as number));
@@ -107,8 +107,8 @@ function seriesOf(observed: ObservedCluster, speaking: readonly string[]) {
     }));
 }
 
-test('a silent source has no samples, whatever other sources report', () => {
-  fc.assert(
+test('a silent source has no samples, whatever other sources report', async () => {
+  await fc.assert(
     fc.property(rackFacts, speakingSources, ({ observed }, speaking) => {
       for (const { series, word } of seriesOf(observed, speaking))
         expect(speaking, series).toContain(sourceOf[word] ?? sourceOfRare[word]);
@@ -117,9 +117,9 @@ test('a silent source has no samples, whatever other sources report', () => {
   );
 });
 
-test('the random clusters have every kind of series', () => {
+test('the random clusters have every kind of series', async () => {
   // This tests the generator, and not every seed has to reach every kind.
-  const clusters = fc.sample(fc.tuple(rackFacts, speakingSources), { ...runs, seed: 1 });
+  const clusters = await fc.sample(fc.tuple(rackFacts, speakingSources), { ...runs, seed: 1 });
   const words = new Set(
     clusters.flatMap(([{ observed }, speaking]) => seriesOf(observed, speaking).map(({ word }) => word)),
   );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { progressSchema } from '../../../src/reboot/steps.ts';
 import { FakeCluster, failed } from '../../reboot/fake-cluster.ts';
@@ -49,7 +49,7 @@ test('the same holds if the resumed runs are interrupted too, and moves fail', a
   });
   const immovable = fc.constantFrom(undefined, undefined, 'running-a', 'stopped-a', 'running-b');
   const interruption = fc.tuple(fc.nat(160), fc.constantFrom(...signals), fc.nat(60_000), immovable);
-  const property = fc.asyncProperty(fields, fc.array(interruption), async (initial, interruptions) => {
+  const property = fc.property(fields, fc.array(interruption), async (initial, interruptions) => {
     const cluster = clusterWith(initial);
     for (const [position, signal, pauseMs, name] of interruptions) {
       cluster.immovable = name;
@@ -63,7 +63,7 @@ test('the same holds if the resumed runs are interrupted too, and moves fail', a
 });
 
 test('of three copies, only one acts at a time, also if they find an abandoned lock', async () => {
-  const property = fc.asyncProperty(fc.scheduler(), fc.nat(70), async (scheduler, position) => {
+  const property = fc.property(fc.scheduler(), fc.nat(70), async (scheduler, position) => {
     const cluster = new FakeCluster();
     await reboot(cluster, ALL, at(position, 'SIGKILL'));
     const copies = [{}, {}, elsewhere].map((machine) =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Verdict } from '../../../src/verdict/incidents/verdict.ts';
 import { createCluster, faults, observe } from '../../checks/clusters/cluster.ts';
@@ -18,7 +18,7 @@ const describe = (verdict: Verdict): readonly string[] =>
     .toSorted();
 
 test('the findings are the same after a restart, with their start', async () => {
-  const property = fc.asyncProperty(fc.gen(), async (value) => {
+  const property = fc.property(fc.gen(), async (value) => {
     const file = temporaryFile('state.json');
     const dice = anyKind(value);
     const cluster = createCluster(dice);

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { groupBy } from '../../../src/engine/list-at.ts';
 import { ledgerOf } from '../../model/redundancy/services/ledger.ts';
@@ -123,13 +123,13 @@ function compare(example: Case): void {
 }
 
 describeLab('crushtool', () => {
-  test('spare servers, losses and preflight agree with the placement of crushtool', () => {
+  test('spare servers, losses and preflight agree with the placement of crushtool', async () => {
     const twoDeadOsds: Case = {
       layout: replicated(4, 2),
       failureDomain: 'host',
       places: [...'aabbccdd'],
       dead: [0, 2],
     };
-    fc.assert(fc.property(cases, compare), { numRuns: 50, examples: [[twoDeadOsds]] });
+    await fc.assert(fc.property(cases, compare), { numRuns: 50, examples: [[twoDeadOsds]] });
   });
 });

@@ -54,7 +54,7 @@ test('a release runs each folder once, except those that only the weekly workflo
   const tiers: string[] = JSON.parse(/&& '(\[.*?\])'/.exec(workflow)?.[1] ?? '');
   const weekly = tiers.flatMap((tier) => run(tier.split(' ')).calls);
   expect(foldersIn(weekly)).toEqual(expect.arrayContaining(systemFolders));
-  expect(weekly).toEqual(expect.arrayContaining(['run test:explore', installOfNode('20.19')]));
+  expect(weekly).toEqual(expect.arrayContaining(['run test:explore', installOfNode('24.21.0')]));
 
   commit('test/system/added/a.test.ts');
   const expected = [...systemFolders, 'added'].filter((folder) => !['guest', 'vm', 'reads'].includes(folder));

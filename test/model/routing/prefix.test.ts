@@ -1,5 +1,5 @@
 import { BlockList, isIPv4 } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { canonicalAddress, coveredBy, parsePrefix } from '../../../src/model/routing/prefix.ts';
 
@@ -36,8 +36,8 @@ test.each([
   expect(parsePrefix(text)).toBeUndefined();
 });
 
-test('an IPv6 address is formatted like in the URL standard, in whatever form it was written', () => {
-  fc.assert(
+test('an IPv6 address is formatted like in the URL standard, in whatever form it was written', async () => {
+  await fc.assert(
     fc.property(fc.ipV6(), (address) => {
       expect(`[${canonicalAddress(address)}]`).toBe(new URL(`http://[${address}]/`).hostname);
     }),
@@ -45,17 +45,17 @@ test('an IPv6 address is formatted like in the URL standard, in whatever form it
   );
 });
 
-test('an IPv4 address is not changed', () => {
-  fc.assert(
+test('an IPv4 address is not changed', async () => {
+  await fc.assert(
     fc.property(fc.ipV4(), (address) => {
       expect(canonicalAddress(address)).toBe(address);
     }),
   );
 });
 
-test('a canonical prefix does not change, and no input makes the parser throw', () => {
+test('a canonical prefix does not change, and no input makes the parser throw', async () => {
   const anything = fc.oneof(fc.string(), fc.stringMatching(/^[0-9a-fA-F:./%]{0,45}$/));
-  fc.assert(
+  await fc.assert(
     fc.property(anything, (text) => {
       const prefix = parsePrefix(text);
       expect(prefix === undefined || parsePrefix(prefix.text)?.text === prefix.text).toBe(true);
@@ -64,12 +64,12 @@ test('a canonical prefix does not change, and no input makes the parser throw', 
   );
 });
 
-test('matches the same addresses as a block list of one family', () => {
+test('matches the same addresses as a block list of one family', async () => {
   const block = fc.oneof(
     fc.tuple(fc.ipV4(), fc.integer({ min: 0, max: 32 }), fc.constant('ipv4' as const)),
     fc.tuple(fc.ipV6(), fc.integer({ min: 0, max: 128 }), fc.constant('ipv6' as const)),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(block), fc.oneof(fc.ipV4(), fc.ipV6()), (blocks, address) => {
       const family = isIPv4(address) ? 'ipv4' : 'ipv6';
       const list = new BlockList();

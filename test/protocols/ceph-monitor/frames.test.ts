@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { crcParser, encodeCrcFrame, type Frame } from '../../../src/protocols/ceph-monitor/frame.ts';
 import { FrameDecoder } from '../../../src/protocols/ceph-monitor/frame-decoder.ts';
@@ -110,8 +110,8 @@ describe.each(kinds)('frames of mode $kind', ({ peer, decoder, encoder }) => {
     }
   });
 
-  test('random bytes cause a SourceError or no frame', () => {
-    fc.assert(
+  test('random bytes cause a SourceError or no frame', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 0, maxLength: 600 }), (bytes) => {
         try {
           decodeAll(decoder(), [Buffer.from(bytes)]);

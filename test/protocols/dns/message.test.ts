@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { codeOf } from '../../../src/engine/errors.ts';
 import { type DnsQuestion, decodeResponse, encodeQuestion } from '../../../src/protocols/dns/message.ts';
@@ -86,7 +86,7 @@ test('an NSID that is not text is returned in hexadecimal', () => {
   expect(decodeResponse(response, 0x1234, soa)).toMatchObject({ nsid: '6e732e6c786407' });
 });
 
-test('a truncated response and random bytes cause a protocol error or no response', () => {
+test('a truncated response and random bytes cause a protocol error or no response', async () => {
   const read = (message: Buffer) => {
     try {
       const answer = decodeResponse(message, 0x1234, soa);
@@ -97,7 +97,7 @@ test('a truncated response and random bytes cause a protocol error or no respons
   };
   for (let length = 0; length < zoneResponse.length; length++)
     expect(read(zoneResponse.subarray(0, length))).toBe('protocol');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 600 }), (random) => {
       const message = Buffer.concat([zoneResponse.subarray(0, 12), random]);
       expect(['nothing', 'an answer', 'protocol']).toContain(read(message));

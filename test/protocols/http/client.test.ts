@@ -1,9 +1,11 @@
 import { createServer as createHttpServer, type RequestListener } from 'node:http';
+import { createSecureServer } from 'node:http2';
 import { type AddressInfo, createServer, type Server } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
 import { codeOf, describeError } from '../../../src/engine/errors.ts';
 import { basic, bearer, explainUnauthorized } from '../../../src/protocols/http/authorization.ts';
 import { clockOffsetOf, HttpClient, type HttpOptions, NotSentError } from '../../../src/protocols/http/client.ts';
+import { createIdentity } from '../../../src/self-signed.ts';
 import { generousTimeout } from '../../support/eventually.ts';
 
 let cleanups: (() => unknown)[] = [];
@@ -158,4 +160,14 @@ test('a server with a pinned certificate is not contacted without TLS', async ()
   const client = await serve((_request, response) => void response.end(String(requests++)), { pin: 'ab'.repeat(32) });
   expect(codeOf(await failureOf(client.request({ path: '/', signal: generousTimeout() })))).toBe('protocol');
   expect(requests).toBe(0);
+});
+
+test('a server that prefers HTTP/2 is read with HTTP/1.1', async () => {
+  const { certificate, key } = createIdentity({ commonName: 'server', usage: 'server', hosts: ['127.0.0.1'] });
+  const server = createSecureServer({ cert: certificate, key, allowHTTP1: true }, (request, response) =>
+    response.end(request.httpVersion),
+  );
+  const client = open({ endpoint: `https://${await listen(server)}`, ca: certificate });
+  const { body } = await client.request({ path: '/', signal: generousTimeout() });
+  expect(String(body)).toBe('1.1');
 });

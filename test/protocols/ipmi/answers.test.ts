@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SourceError } from '../../../src/engine/errors.ts';
 import { decodeChassisStatus } from '../../../src/protocols/ipmi/chassis-status.ts';
@@ -224,7 +224,7 @@ test.each([
   expect(decodeSelTime(hex(bytes))).toBe(seconds);
 });
 
-test('decoders of payloads only throw protocol errors, for any bytes', () => {
+test('decoders of payloads only throw protocol errors, for any bytes', async () => {
   const decoders = [
     decodeDeviceId,
     decodeChassisStatus,
@@ -236,7 +236,7 @@ test('decoders of payloads only throw protocol errors, for any bytes', () => {
     decodeSelTime,
     decodeFru,
   ];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 64 }), fc.constantFrom(...decoders), (bytes, decode) => {
       try {
         decode(Buffer.from(bytes));
@@ -247,7 +247,7 @@ test('decoders of payloads only throw protocol errors, for any bytes', () => {
   );
 });
 
-test('decoders of datagrams never throw', () => {
+test('decoders of datagrams never throw', async () => {
   const decoders = [
     decodeSessionless,
     decodeRmcpPlus,
@@ -260,15 +260,15 @@ test('decoders of datagrams never throw', () => {
     decodeLinear11,
   ];
   const start = fc.constantFrom([], [6, 0, 0xff, 7, 6], [6, 0, 0xff, 7, 0]);
-  fc.assert(
+  await fc.assert(
     fc.property(start, fc.uint8Array({ maxLength: 96 }), fc.constantFrom(...decoders), (head, bytes, decode) => {
       decode(Buffer.from([...head, ...bytes]));
     }),
   );
 });
 
-test('decodes a FRU with correct checksums and random fields', () => {
-  fc.assert(
+test('decodes a FRU with correct checksums and random fields', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(255), { minLength: 29, maxLength: 29 }), (bytes) => {
       const fru = Buffer.concat([summed([1, 0, 0, 1, 0, 0, 0], 8), summed([1, 4, ...bytes], 32)]);
       expect(decodeFru(fru)).toHaveProperty('board');

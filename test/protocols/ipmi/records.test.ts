@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SourceError } from '../../../src/engine/errors.ts';
 import { convertRaw } from '../../../src/protocols/ipmi/conversion.ts';
@@ -12,7 +12,7 @@ const dump = readFileSync(new URL('../../sources/bmc/fixtures/ipmitool-1.8.19/bo
 /** `ipmitool sdr dump` only writes headers and bodies in sequence. */
 function split(bytes: Buffer): Buffer[] {
   const records: Buffer[] = [];
-  for (let offset = 0; offset < bytes.length; ) {
+  for (let offset = 0; offset < bytes.length;) {
     const end = offset + 5 + (bytes[offset + 4] as number);
     records.push(bytes.subarray(offset, end));
     offset = end;
@@ -164,8 +164,8 @@ describe('single records', () => {
     });
   });
 
-  test('random bytes cause a record or a protocol error', () => {
-    fc.assert(
+  test('random bytes cause a record or a protocol error', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 80 }), fc.constantFrom(1, 2, 3, 8, 0x11, 0x12), (bytes, type) => {
         if (bytes.length > 3) bytes[3] = type;
         try {

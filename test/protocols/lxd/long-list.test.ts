@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseLongList } from '../../../src/protocols/lxd/long-list.ts';
 
@@ -17,7 +17,7 @@ test('a list in many chunks is the same as with JSON.parse', async () => {
 
 test('any list with any following data is the same as with JSON.parse', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.jsonValue()), fc.jsonValue(), async (metadata, after) => {
+    fc.property(fc.array(fc.jsonValue()), fc.jsonValue(), async (metadata, after) => {
       const text = JSON.stringify({ ...head, metadata, after });
       expect(await read(text)).toEqual(JSON.parse(text));
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   applyDatum,
@@ -162,9 +162,9 @@ test('a value of at most one element is replaced', () => {
   expect(applyDatum(new Map([['a', 'b']]), ['map', [['a', 'b']]], singleEntry)).toEqual(new Map([['a', 'b']]));
 });
 
-test('changes any set to any other one by their difference', () => {
+test('changes any set to any other one by their difference', async () => {
   const names = fc.uniqueArray(fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f'));
-  fc.assert(
+  await fc.assert(
     fc.property(names, names, (from, to) => {
       const difference = [...from.filter((name) => !to.includes(name)), ...to.filter((name) => !from.includes(name))];
       const current = decodeDatum(['set', from], set);
@@ -173,8 +173,8 @@ test('changes any set to any other one by their difference', () => {
   );
 });
 
-test('only throws SourceErrors for any JSON', () => {
-  fc.assert(
+test('only throws SourceErrors for any JSON', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), fc.constantFrom(scalar, optionalFlag, set, map), (json, type) => {
       try {
         decodeDatum(json, type);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { JsonFramer } from '../../../src/protocols/ovsdb/framing.ts';
 
@@ -116,26 +116,30 @@ test.each(['{]', '{"a":}', "{'a':1}", '[1,]'])('rejects %s, which is not JSON', 
   expect(() => createFramer().push(Buffer.from(text))).toThrow(expect.objectContaining({ code: 'protocol' }));
 });
 
-test('reads any objects in any chunks', () => {
-  fc.assert(
-    fc.property(fc.array(fc.object()), fc.infiniteStream(fc.integer({ min: 1, max: 40 })), (objects, sizes) => {
-      const bytes = Buffer.from(objects.map((object) => JSON.stringify(object)).join(''));
-      const chunks: Buffer[] = [];
-      for (let at = 0; at < bytes.length; ) {
-        const size = sizes.next().value as number;
-        chunks.push(bytes.subarray(at, at + size));
-        at += size;
-      }
-      const framer = new JsonFramer(1_000_000);
-      const received = chunks.flatMap((chunk) => framer.push(chunk));
-      expect(received.map((value) => JSON.stringify(value)).join('')).toBe(bytes.toString());
-    }),
+test('reads any objects in any chunks', async () => {
+  await fc.assert(
+    fc.property(
+      fc.array(fc.object()),
+      fc.iterator(fc.integer({ min: 1, max: 40 }), { minLength: Number.POSITIVE_INFINITY }),
+      (objects, sizes) => {
+        const bytes = Buffer.from(objects.map((object) => JSON.stringify(object)).join(''));
+        const chunks: Buffer[] = [];
+        for (let at = 0; at < bytes.length;) {
+          const size = sizes.next().value as number;
+          chunks.push(bytes.subarray(at, at + size));
+          at += size;
+        }
+        const framer = new JsonFramer(1_000_000);
+        const received = chunks.flatMap((chunk) => framer.push(chunk));
+        expect(received.map((value) => JSON.stringify(value)).join('')).toBe(bytes.toString());
+      },
+    ),
     { numRuns: 200 },
   );
 });
 
-test('only throws SourceErrors for random bytes', () => {
-  fc.assert(
+test('only throws SourceErrors for random bytes', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 60 })), (chunks) => {
       const framer = new JsonFramer(100);
       try {

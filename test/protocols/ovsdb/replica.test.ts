@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Replica } from '../../../src/protocols/ovsdb/replica.ts';
 import {
@@ -139,8 +139,8 @@ test.each([
   expect(() => createFilled().replica.apply(update)).toThrow(expect.objectContaining({ code: 'protocol' }));
 });
 
-test('only throws SourceErrors for any JSON', () => {
-  fc.assert(
+test('only throws SourceErrors for any JSON', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), (json) => {
       for (const update of [json, { Port: json }, { Port: { p1: json } }, { Port: { p1: { modify: json } } }]) {
         try {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { encodeCommand, ReplyDecoder } from '../../../src/protocols/vty/codec.ts';
 
@@ -60,8 +60,8 @@ test.each([
   expect(() => new ReplyDecoder(100).push(bytes(hex))).toThrow(message);
 });
 
-test('random bytes cause a reply, wait for more, or are rejected', () => {
-  fc.assert(
+test('random bytes cause a reply, wait for more, or are rejected', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 8 }), (chunks) => {
       const decoder = new ReplyDecoder(64);
       const text = Buffer.concat(chunks);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import * as commands from '../../../src/protocols/vty/commands.ts';
 import { type Exec, ExecTransport } from '../../../src/protocols/vty/exec-transport.ts';
@@ -99,12 +99,12 @@ test('no second vtysh is started while the first one runs', async () => {
   expect(exec.runs.length).toBeGreaterThan(1);
 });
 
-test('separates the replies of a run, whatever JSON they contain', () => {
+test('separates the replies of a run, whatever JSON they contain', async () => {
   const replies = fc.array(
     fc.json().map((json) => `${json}\n`),
     { maxLength: 6 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(replies, (texts) => {
       const stdout = separator + texts.map((reply) => reply + separator).join('');
       expect(splitOutput({ code: 0, stdout, stderr: '' }, separator, texts.length)).toEqual({ replies: texts });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Instance } from '../../../src/protocols/lxd/api.ts';
 import { readAgents } from '../../../src/sources/lxd/collectors/native-facts.ts';
@@ -103,10 +103,10 @@ function applyChanges(counters: Map<string, number>, changes: readonly Change[])
   return { page: pageOf('network', { lo: 0, ...Object.fromEntries(counters) }), real, undisturbed };
 }
 
-test('devices that appear, disappear and restart never add more than their real traffic', () => {
+test('devices that appear, disappear and restart never add more than their real traffic', async () => {
   const event = fc.constantFrom<Change['event']>('none', 'none', 'none', 'restart', 'detach');
   const change = fc.record({ bytes: fc.nat(1000), event, initialBytes: fc.nat(1e9) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(change, change, change), { minLength: 2 }), (steps) => {
       const counters = new Map<string, number>();
       const reads = steps.map((changes) => applyChanges(counters, changes));

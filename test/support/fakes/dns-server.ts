@@ -22,7 +22,7 @@ export async function startFakeDns({ tcp = () => Buffer.alloc(0), udp }: FakeAns
   const queries = { udp: 0, tcp: 0 };
   const server: Server = createServer((connection) => {
     connection.on('error', () => connection.destroy());
-    connection.once('data', (question) => {
+    connection.once('data', (question: Buffer) => {
       queries.tcp++;
       const answer = tcp(question.subarray(2), queries.tcp);
       if (answer === 'reset') connection.resetAndDestroy();

@@ -37,7 +37,7 @@ export function refusal(status: number, error = 'not authorized'): string {
 /** Received control frames by opcode and payload. All must be masked. */
 export function clientFrames(bytes: Buffer): { readonly opcode: number; readonly payload: Buffer }[] {
   const frames = [];
-  for (let offset = 0; offset < bytes.length; ) {
+  for (let offset = 0; offset < bytes.length;) {
     const length = (bytes[offset + 1] ?? 0) - 128;
     if (length < 0 || length > 125) throw new Error('not a masked control frame');
     const mask = bytes.subarray(offset + 2, offset + 6);

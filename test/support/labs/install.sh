@@ -36,7 +36,7 @@ newer_releases_of() {
     incus | reboot) echo incus6 incus7 ovn25 ;;
     lxd) echo incus6 ;;
     ovn) echo ovn25 trixie incus6 incus7 ;;
-    packaging) echo lintian12 minimal12 minimal13 systemd13 bare12 bare13 npm13 incus6 trixie ;;
+    packaging) echo lintian12 minimal12 minimal13 systemd13 bare12 bare13 incus6 trixie ;;
     probes | faults*) echo ovn25 incus6 incus7 ;;
     services) echo services13 ;;
     vm) echo vm ;;

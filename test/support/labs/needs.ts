@@ -84,7 +84,7 @@ const binaries = {
   'newest compose': newest('docker-compose'),
   'newest ovn': `${newestSchemas}/ovn-nb.ovsschema ${newestSchemas}/ovn-sb.ovsschema`,
   'debian package': `${['minimal12', 'minimal13', 'systemd13'].map((name) => tree(name, 'usr/lib/systemd/systemd')).join(' ')} ${tree('lintian12', 'usr/bin/lintian')} dh dpkg-buildpackage`,
-  'monitoring host': `${['bare12', 'bare13', 'npm13'].map((name) => tree(name, 'usr/bin/sudo')).join(' ')} ${ntfyPrograms[0]} npm pgrep`,
+  'monitoring host': `${['bare12', 'bare13'].map((name) => tree(name, 'usr/bin/sudo')).join(' ')} ${ntfyPrograms[0]} npm pgrep`,
   priorities: 'chrt pgrep',
   chromium: '/usr/bin/chromium',
   tarball: 'readelf systemctl systemd-analyze systemd-sysusers systemd-tmpfiles',

@@ -1,5 +1,5 @@
-import fc from 'fast-check';
-import { seed } from '../seed.ts';
+import * as fc from 'fast-check';
+import { draw } from '../draw.ts';
 
 /** Selects the cases of a tier, for suites that are too expensive for the short one. */
 export type Selection = <T>(cases: readonly T[]) => readonly T[];
@@ -16,5 +16,5 @@ export const rest: Selection = (cases) => cases.filter((_, index) => !isInSample
 export function choose<T>(items: readonly T[], count: number): readonly T[] {
   const length = Math.min(count, items.length);
   const subsets = fc.shuffledSubarray([...items], { minLength: length, maxLength: length });
-  return fc.sample(subsets, { seed, numRuns: 1, unbiased: true }).flat();
+  return draw(subsets, 1).flat();
 }

@@ -1,14 +1,14 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { draw } from '../../support/draw.ts';
 import { cephCommand, cephConf, cephJson, killDaemon, startDaemon } from '../../support/labs/ceph.ts';
 import { run, until } from '../../support/labs/lab.ts';
-import { seed } from '../../support/seed.ts';
 
 const osds = ['0', '1', '2', '3', '4', '5'];
 const changedPools = ['rbd_hdd', 'rbd_ssd'];
 
 /** Changes the lab with three OSD hosts at random. It always keeps its quorum. */
 export class RandomStates {
-  readonly #numbers = fc.sample(fc.noBias(fc.nat(9999)), { seed, numRuns: 5000 });
+  readonly #numbers = draw(fc.nat(9999), 5000);
   readonly #stopped = new Set<string>();
   readonly #out = new Set<string>();
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, test, vi } from 'vitest';
 import type { App } from '../../../src/app.ts';
 import type { RackState } from '../../../src/demo/state.ts';
@@ -118,9 +118,12 @@ async function play(demo: Awaited<ReturnType<typeof loadDemo>>, pick: Pick): Pro
 test.each([3, 4, 5])('with %i members and random faults, a yes never breaks a service', async (members) => {
   const demo = await loadDemo(members);
   const answers: string[] = [];
-  const property = fc.asyncProperty(fc.infiniteStream(fc.noBias(fc.nat(9999))), async (numbers) => {
-    answers.push(await play(demo, (choices) => choices[numbers.next().value % choices.length] as never));
-  });
+  const property = fc.property(
+    fc.iterator(fc.noBias(fc.nat(9999)), { minLength: Number.POSITIVE_INFINITY }),
+    async (numbers) => {
+      answers.push(await play(demo, (choices) => choices[(numbers.next().value as number) % choices.length] as never));
+    },
+  );
   await fc.assert(property, { numRuns: RUNS_PER_SIZE, endOnFailure: true });
   const yes = answers.filter((answer) => answer === 'yes').length;
   process.stdout.write(`preflight with ${members} members: ${yes} of ${answers.length} answers are yes\n`);

@@ -39,6 +39,10 @@ describeLab('debian package', () => {
     expect(secretPaths().filter((path) => files.includes(`usr/share/rackwatch/${path}`))).toEqual([]);
   });
 
+  test('the package depends on libatomic, which Node needs and a minimal Debian lacks', async () => {
+    expect(await run('dpkg-deb', ['--field', file, 'Depends'])).toContain('libatomic1');
+  });
+
   test('installs program, manual and completion, and does not start without a configuration', async () => {
     await install();
     expect(await inside('rackwatch version')).toMatch(/^rackwatch \d+\.\d+\.\d+\n$/);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../src/engine/units.ts';
 import { findingsOf, type Verdict } from '../../../src/verdict/incidents/verdict.ts';
@@ -192,7 +192,7 @@ export async function checkHistories(isCluster: boolean, count: number): Promise
   const timedStep = fc.tuple(fc.constantFrom(...names), fc.constantFrom(0.25, 1, 2, 4, 7, 14));
   const histories = fc.array(fc.noShrink(timedStep), { maxLength: 18, size: 'max' });
   await fc.assert(
-    fc.asyncProperty(histories, (timedSteps) => checkHistory(isCluster, timedSteps)),
+    fc.property(histories, (timedSteps) => checkHistory(isCluster, timedSteps)),
     { numRuns: count },
   );
 }

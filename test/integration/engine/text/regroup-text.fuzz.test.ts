@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SourceError } from '../../../../src/engine/errors.ts';
 import { expose } from '../../../../src/engine/text/exposition.ts';
@@ -79,7 +79,7 @@ test('any input results in a valid text or a SourceError', async () => {
     }),
   );
   await fc.assert(
-    fc.asyncProperty(bytes, fc.boolean(), async (body, labelled) => {
+    fc.property(bytes, fc.boolean(), async (body, labelled) => {
       const labels: Record<string, string> = labelled ? { member: 'm1' } : {};
       const { result, code, text } = await regroup(body, labels);
       if (!result) expect(code).toBe('protocol');
@@ -133,10 +133,10 @@ function encode(familyName: string, { labels, value, spaced, tail, end }: Sample
 test('every sample of a valid text is returned once, in its family, with its labels and value', async () => {
   const input = fc.record({
     families: fc.uniqueArray(family, { selector: (each) => each.name, minLength: 1, maxLength: 4 }),
-    order: fc.infiniteStream(fc.nat(1000)),
+    order: fc.iterator(fc.nat(1000), { minLength: Number.POSITIVE_INFINITY }),
   });
   await fc.assert(
-    fc.asyncProperty(input, async ({ families, order }) => {
+    fc.property(input, async ({ families, order }) => {
       const lines = families.flatMap(({ name, samples }) =>
         samples.map((each) => ({ name, line: encode(name, each), each })),
       );
@@ -177,7 +177,7 @@ test("label values in LXD's format keep every character", async () => {
     .filter((text) => !/",[a-zA-Z_]\w*="/.test(`${text}"`));
   const labels = fc.tuple(raw, raw).filter(([device]) => !/",[a-zA-Z_]\w*=$/.test(device));
   await fc.assert(
-    fc.asyncProperty(labels, async ([device, name]) => {
+    fc.property(labels, async ([device, name]) => {
       const line = `m{device="${device}",name="${name}",project="p"} 1\n`;
       const { text } = await regroup(Buffer.from(line), { member: 'm1' });
       const key = seriesKey('m', { device, name, project: 'p', member: 'm1' });

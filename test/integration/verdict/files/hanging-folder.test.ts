@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import { disk } from '../../../../src/archive/disk.ts';
 import { appendAcceptances, takeAcceptances } from '../../../../src/verdict/expectations/state-file.ts';
@@ -38,8 +38,8 @@ const errorsOf = ({ records }: Serving) =>
 const outagesOf = ({ nowMs, records }: Serving) =>
   records.entries({ fromMs: 0, toMs: nowMs }, ({ state }) => state === 'broken');
 
-test('whichever access hangs, the past is stored once when the folder returns', () => {
-  fc.assert(
+test('whichever access hangs, the past is stored once when the folder returns', async () => {
+  await fc.assert(
     fc.property(fc.nat(110), (calls) => {
       const serving = new Serving().pass(4, clusterWith(), 2);
       hangAfter(calls);

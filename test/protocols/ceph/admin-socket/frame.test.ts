@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeAnswer, encodeCommand, parseAnswer } from '../../../../src/protocols/ceph/admin-socket/frame.ts';
 
@@ -19,8 +19,8 @@ test('rejects an impossible length', () => {
   expect(() => decodeAnswer(Buffer.from('7fffffff', 'hex'))).toThrow(expect.objectContaining({ code: 'too_large' }));
 });
 
-test('random bytes result in a complete or incomplete response, or a SourceError', () => {
-  fc.assert(
+test('random bytes result in a complete or incomplete response, or a SourceError', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 64 }), (bytes) => {
       try {
         const text = decodeAnswer(Buffer.from(bytes));

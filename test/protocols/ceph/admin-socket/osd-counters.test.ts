@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeHistogram, decodePerfDump } from '../../../../src/protocols/ceph/admin-socket/osd-counters.ts';
 
@@ -49,8 +49,8 @@ test.each([{}, null, 'text', { osd: {} }, { osd: { op_w_latency_in_bytes_histogr
   },
 );
 
-test('the decoders accept any JSON value without an error', () => {
-  fc.assert(
+test('the decoders accept any JSON value without an error', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), fc.jsonValue(), fc.jsonValue(), (ranges, values, latency) => {
       const histogram = { axes: [{ ranges }], values };
       const dump = { osd: { op_r_latency_out_bytes_histogram: histogram, op_r_latency: latency }, bluestore: latency };

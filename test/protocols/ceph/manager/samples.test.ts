@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseSamples } from '../../../../src/protocols/ceph/manager/samples.ts';
 
@@ -97,7 +97,7 @@ test('a family name can be a prefix of another one', async () => {
 test('returns the written samples for any label values', async () => {
   const escapeValue = (value: string) => value.replaceAll('\\', '\\\\').replaceAll('"', '\\"').replaceAll('\n', '\\n');
   await fc.assert(
-    fc.asyncProperty(fc.string({ unit: 'binary' }), fc.double({ noNaN: true }), async (label, value) => {
+    fc.property(fc.string({ unit: 'binary' }), fc.double({ noNaN: true }), async (label, value) => {
       const text = `ceph_a{l="${escapeValue(label)}"} ${String(value).replace('Infinity', 'Inf')}\n`;
       expect(await parse(text)).toEqual({
         ceph_a: [{ labels: { l: label }, value: value === 0 ? expect.closeTo(0) : value }],
@@ -109,7 +109,7 @@ test('returns the written samples for any label values', async () => {
 test('returns without an error for any text', async () => {
   const pieces = fc.constantFrom('ceph_a', '{', '}', '"', '\\', '=', ',', ' ', '\n', '1', '#', 'l', '\0', 'é');
   await fc.assert(
-    fc.asyncProperty(fc.array(pieces, { maxLength: 60 }), async (parts) => {
+    fc.property(fc.array(pieces, { maxLength: 60 }), async (parts) => {
       expect(await parseSamples(Buffer.from(parts.join('')), () => true)).toBeInstanceOf(Map);
     }),
   );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { wantedSections } from '../../../../src/protocols/ceph/manager/sections.ts';
 
@@ -30,9 +30,9 @@ test.each([
   expect(read(page)).toEqual(sections);
 });
 
-test('returns sections in order for any text', () => {
+test('returns sections in order for any text', async () => {
   const pieces = fc.constantFrom('ceph_a', 'other', '{', '}', ' ', '\n', '1', '#', '\n#', 'é');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(pieces, { maxLength: 60 }), (parts) => {
       let last = 0;
       for (const { start, end } of wantedSections(Buffer.from(parts.join('')), isWanted)) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeBanner } from '../../../../src/protocols/ceph/monitor/banner.ts';
 
@@ -25,8 +25,8 @@ test.each([
   }
 });
 
-test('other bytes are unknown at the first difference', () => {
-  fc.assert(
+test('other bytes are unknown at the first difference', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ minLength: 9, maxLength: 40 }), (random) => {
       const text = Buffer.from(random).toString('latin1');
       const expected = text.startsWith('ceph v2\n') ? 'v2' : text.startsWith('ceph v027') ? 'v1' : 'unknown';

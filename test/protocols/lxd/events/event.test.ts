@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { changesInstance, decodeEvent, outdatedPaths } from '../../../../src/protocols/lxd/events/event.ts';
 
@@ -106,8 +106,8 @@ test('errors contain no secret of an unreadable event', () => {
   );
 });
 
-test('any JSON is an event, ignored or rejected', () => {
-  fc.assert(
+test('any JSON is an event, ignored or rejected', async () => {
+  await fc.assert(
     fc.property(fc.json(), fc.jsonValue(), (text, metadata) => {
       for (const message of [text, JSON.stringify({ type: 'operation', timestamp, metadata })]) {
         try {

@@ -3,10 +3,9 @@
 #   tree.sh NAME...   builds them under $RACKWATCH_NEWER/trees, once. Several calls can run at the same time
 #   incus6 ceph18 ovn25 frr103   Debian 13 (Incus 6.0.4 and the last LXD, Ceph 18.2.7, OVN 25.03, FRR 10.3 with sshd and frr_exporter 1.4)
 #   services13                   Debian 13 (unbound 1.22, NSD 4.12, HAProxy 3.0)
-#   minimal12 minimal13          Debian 12 and 13 with systemd and without Node, for the Debian package
+#   minimal12 minimal13          Debian 12 and 13 with systemd, without Node but with its libraries, for the Debian package
 #   systemd13                    Debian 13 (systemd 257) with Node 20.19, which the package of 0.4.0 needs
 #   bare12 bare13                minimal12 and minimal13 with sudo. apt can install the packages of the README without a network
-#   npm13                        the same with Node
 #   lintian12                    Debian 12 with lintian, whose modules could require an upgrade of the host's Perl
 #   incus7                       Debian 13 with backports (Incus 7.0.2)
 #   incus75                      the same with Incus of experimental (last tested: 7.5.1)
@@ -111,11 +110,10 @@ create() {
     frr107) copy_tree base-sid; install_packages frr frr-pythontools ;;
     services13) copy_tree base-trixie; install_packages unbound nsd haproxy ;;
     lintian12) copy_tree base-bookworm; install_packages lintian ;;
-    minimal12) copy_tree base-bookworm; install_packages systemd systemd-sysv ;;
-    minimal13) copy_tree base-trixie; install_packages systemd systemd-sysv ;;
+    minimal12) copy_tree base-bookworm; install_packages systemd systemd-sysv libatomic1 ;;
+    minimal13) copy_tree base-trixie; install_packages systemd systemd-sysv libatomic1 ;;
     systemd13) copy_tree minimal13; install_packages nodejs man-db bash-completion ;;
     bare12 | bare13) copy_tree "minimal${name#bare}"; install_packages sudo; cache_monitoring ;;
-    npm13) copy_tree systemd13; install_packages sudo; cache_monitoring ;;
     *) echo "unknown tree $name" >&2; exit 2 ;;
   esac
 }

@@ -17,14 +17,15 @@ describeLab(['lxd', 'monitoring host'], () => {
 
   test('the first steps lead from the package of npm and a token of LXD to messages', { timeout: 1_500_000 }, () =>
     walkThrough({
-      tree: 'npm13',
+      tree: 'bare13',
       network: { bridge: 'rwlxd0', address: '10.199.0.50' },
       ownAddress: '10.199.0.1',
       onCluster: (commands) => shell('s1', commands, '/'),
       tokenCommand: block('sh', /^lxc config trust add --name rackwatch$/m),
       stopCommands: block('sh', /^lxc stop --force canary$/m),
       async start(host, dialogue) {
-        // The npm of Debian would add 300 packages to the tree.
+        // The Node of Debian is too old.
+        await run('cp', [process.execPath, host.hostPath('/usr/bin/node')]);
         const npm = dirname(dirname(realpathSync((await run('which', ['npm'])).trim())));
         await run('cp', ['-r', npm, host.hostPath('/opt/npm')]);
         await host.asRoot(

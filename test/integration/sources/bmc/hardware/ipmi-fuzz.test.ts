@@ -1,5 +1,5 @@
 import { createSecretKey } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createBoard } from '../../../../../src/demo/bmc/board.ts';
 import { createCommands } from '../../../../../src/demo/bmc/commands.ts';
@@ -19,8 +19,8 @@ import { deadline, PASSWORD } from '../../../../support/fakes/bmc/simulated.ts';
 const bytes = (maxLength: number, minLength = 0) =>
   fc.uint8Array({ minLength, maxLength }).map((array) => Buffer.from(array));
 
-test('a name from any bytes has no control characters', () => {
-  fc.assert(
+test('a name from any bytes has no control characters', async () => {
+  await fc.assert(
     fc.property(fc.nat(3), bytes(32, 1), (encoding, name) => {
       expect(decodeIdString(encoding, name)).not.toMatch(/\p{Cc}/u);
       expect(decodeRecordName(name, 0)).not.toMatch(/\p{Cc}/u);
@@ -28,8 +28,8 @@ test('a name from any bytes has no control characters', () => {
   );
 });
 
-test('any conversion factors result in a finite value or none', () => {
-  fc.assert(
+test('any conversion factors result in a finite value or none', async () => {
+  await fc.assert(
     fc.property(bytes(6, 6), fc.nat(255), fc.constantFrom(0, 1, 2), fc.nat(127), (six, raw, format, linearization) => {
       const value = convertRaw(raw, format as 0 | 1 | 2, decodeFactors(six), linearization);
       expect(value === undefined || Number.isFinite(value)).toBe(true);
@@ -37,11 +37,11 @@ test('any conversion factors result in a finite value or none', () => {
   );
 });
 
-test('every record of a random repository is decoded or counted as undecodable', () => {
+test('every record of a random repository is decoded or counted as undecodable', async () => {
   const record = fc
     .tuple(bytes(80), fc.constantFrom(1, 2, 3, 8, 0x11, 0x12))
     .map(([raw, type]) => Buffer.concat([raw.subarray(0, 3), Buffer.from([type]), raw.subarray(3)]));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.oneof(record, bytes(8)), { maxLength: 8 }), fc.boolean(), (records, assumeBmcOwner) => {
       const { records: decoded, skipped } = decodeInventory(records, assumeBmcOwner);
       expect(decoded.length + skipped.undecodable).toBe(records.length);
@@ -49,13 +49,13 @@ test('every record of a random repository is decoded or counted as undecodable',
   );
 });
 
-test('random packets are not authentic, and decrypting them does not throw', () => {
+test('random packets are not authentic, and decrypting them does not throw', async () => {
   const keys = {
     suite: cipherSuites[3],
     k1: createSecretKey(Buffer.alloc(20, 1)),
     aes: createSecretKey(Buffer.alloc(16, 2)),
   };
-  fc.assert(
+  await fc.assert(
     fc.property(bytes(96), bytes(40), fc.constantFrom(0x00, 0x40, 0x80, 0xc0), (payload, trailer, flags) => {
       const head = [6, 0, 0xff, 7, 6, flags, 1, 0, 0, 0, 1, 0, 0, 0, payload.length, 0];
       const packet = decodeRmcpPlus(Buffer.concat([Buffer.from(head), payload, trailer]));
@@ -96,7 +96,7 @@ test('random responses only cause known error codes and finite values', async ()
     .tuple(fc.oneof({ weight: 3, arbitrary: fc.constant(0) }, fc.nat(255)), bytes(40))
     .map(([completion, data]) => Buffer.concat([Buffer.from([completion]), data]));
   await fc.assert(
-    fc.asyncProperty(fc.option(fc.constantFrom(...commands), { nil: undefined }), answer, async (command, bad) => {
+    fc.property(fc.option(fc.constantFrom(...commands), { nil: undefined }), answer, async (command, bad) => {
       const bmc = openStrange({ command, answer: bad });
       try {
         const signal = deadline();

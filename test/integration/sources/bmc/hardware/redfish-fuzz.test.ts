@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { buildResources } from '../../../../../src/demo/bmc/redfish-resources.ts';
 import { collect } from '../../../../sources/bmc/hardware/redfish-parts.ts';
@@ -71,7 +71,7 @@ test('a random resource only causes known errors, and no invented values', async
   const { paths, words } = await learn();
   expect(paths.length).toBeGreaterThan(10);
   await fc.assert(
-    fc.asyncProperty(fc.constantFrom(...paths), json(words, paths), async (path, body) => {
+    fc.property(fc.constantFrom(...paths), json(words, paths), async (path, body) => {
       fake.faults.clear();
       fake.clock.time += 300_000;
       fake.faults.set(path, (response) => void response.end(JSON.stringify(body)));
@@ -94,18 +94,13 @@ test('a random property only causes known errors, and no invented values', async
     return visit(value);
   };
   await fc.assert(
-    fc.asyncProperty(
-      fc.constantFrom(...paths),
-      fc.nat(200),
-      json(words, paths),
-      async (path, position, replacement) => {
-        fake.faults.clear();
-        fake.clock.time += 300_000;
-        const body = replaceNth(resources.get(path), position, replacement);
-        fake.faults.set(path, (response) => void response.end(JSON.stringify(body)));
-        expect(zeros(await cycle())).toEqual([]);
-      },
-    ),
+    fc.property(fc.constantFrom(...paths), fc.nat(200), json(words, paths), async (path, position, replacement) => {
+      fake.faults.clear();
+      fake.clock.time += 300_000;
+      const body = replaceNth(resources.get(path), position, replacement);
+      fake.faults.set(path, (response) => void response.end(JSON.stringify(body)));
+      expect(zeros(await cycle())).toEqual([]);
+    }),
     { numRuns: 100 },
   );
 });
@@ -113,7 +108,7 @@ test('a random property only causes known errors, and no invented values', async
 test('a truncated or oversized body has its own error code', async () => {
   const { paths, resources } = await learn();
   await fc.assert(
-    fc.asyncProperty(fc.constantFrom(...paths), fc.nat(100), fc.boolean(), async (path, percent, isHuge) => {
+    fc.property(fc.constantFrom(...paths), fc.nat(100), fc.boolean(), async (path, percent, isHuge) => {
       fake.faults.clear();
       fake.clock.time += 300_000;
       const complete = JSON.stringify(resources.get(path));
