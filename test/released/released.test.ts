@@ -149,11 +149,20 @@ function acceptsAll(current: Constraints, released: Constraints): boolean {
 
 const ENDPOINT = '^(https:\\/\\/[^\\s/]+\\/?|unix:\\/\\/\\/\\S+)$';
 
+const RELEASED_IPV6 =
+  '(([0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|([0-9a-fA-F]{1,4}:){1,5}(:[0-9a-fA-F]{1,4}){1,2}|([0-9a-fA-F]{1,4}:){1,4}(:[0-9a-fA-F]{1,4}){1,3}|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,4}|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,5}|[0-9a-fA-F]{1,4}:((:[0-9a-fA-F]{1,4}){1,6})|:((:[0-9a-fA-F]{1,4}){1,7}|:))';
+const IPV6 =
+  '((([0-9a-fA-F]{1,4}:){6}|:(:[0-9a-fA-F]{1,4}){0,5}:|([0-9a-fA-F]{1,4}:){1,5}:|([0-9a-fA-F]{1,4}:){1,4}:[0-9a-fA-F]{1,4}:|([0-9a-fA-F]{1,4}:){1,3}(:[0-9a-fA-F]{1,4}){1,2}:|([0-9a-fA-F]{1,4}:){1,2}(:[0-9a-fA-F]{1,4}){1,3}:|[0-9a-fA-F]{1,4}:(:[0-9a-fA-F]{1,4}){1,4}:)([0-9a-fA-F]{1,4}:[0-9a-fA-F]{1,4}|((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])\\.){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9]))|([0-9a-fA-F]{1,4}:){1,7}:|([0-9a-fA-F]{1,4}:){1,6}:[0-9a-fA-F]{1,4}|::([0-9a-fA-F]{1,4})?)';
+
 /** Patterns that match more values than those that they replaced. */
 const WIDER: readonly (readonly [released: unknown, current: unknown])[] = [
   ['^(https:\\/\\/[^\\s/]+|unix:\\/\\/\\/\\S+)$', ENDPOINT],
   // The URLs of `frr: lxd: endpoints:` were not checked by the schema.
   [undefined, ENDPOINT],
+  // zod 4.7 also describes the IPv6 addresses that end in an IPv4 address, which it accepted before.
+  ...['', '\\/(12[0-8]|1[01][0-9]|[1-9]?[0-9])'].map(
+    (length) => [`^${RELEASED_IPV6}${length}$`, `^${IPV6}${length}$`] as const,
+  ),
   // Domain names may contain any octet, and the root is valid.
   [
     '^(?=.{1,253}$)([\\w-]{1,63}\\.)*[\\w-]{1,63}\\.?$',
