@@ -1,3 +1,4 @@
+import { copyFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { adapt, block, installPackage, installTarball } from '../../docs/recipes.ts';
@@ -38,7 +39,9 @@ describeLab('debian package', () => {
 
   test('the package of 0.4.0 upgrades with its configuration and state, and can return', async () => {
     const [old, { deb }] = [await buildReleasedPackage('cb10dc5'), await buildPackages()];
-    const { expectPages, get, inside, startCluster } = await boot('systemd13', old, deb);
+    const { expectPages, get, hostPath, inside, startCluster } = await boot('systemd13', old, deb);
+    // The old package uses the Node of the host, and that of Debian can't run the libraries of this checkout.
+    copyFileSync(process.execPath, hostPath('/usr/bin/node'));
     const install = (file: string) => inside(`apt install --yes --allow-downgrades ./${basename(file)}`);
     await install(old);
     const options = await startCluster('/usr/share/rackwatch', '/usr/bin/node');

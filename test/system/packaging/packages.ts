@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { copyWithSecrets } from '../../packaging/checkout.ts';
@@ -42,10 +42,14 @@ export async function buildPackages() {
   }
 }
 
-/** The Debian package that an earlier commit builds. */
+/** The Debian package that an earlier commit builds with the dependencies of this checkout, whose types it may not match. */
 export async function buildReleasedPackage(commit: string): Promise<string> {
   const [checkout, folder] = [temporaryFolder(), temporaryFolder()];
   await run('sh', ['-c', 'git -C "$0" archive "$1" | tar x -C "$2"', root, commit, checkout]);
+  const configFile = join(checkout, 'tsconfig.json');
+  const config = JSON.parse(readFileSync(configFile, 'utf8'));
+  config.compilerOptions.noCheck = true;
+  writeFileSync(configFile, JSON.stringify(config));
   await buildIn(checkout, 'package:deb', [folder]);
   return fileIn(folder, '.deb');
 }
