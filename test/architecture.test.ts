@@ -80,7 +80,6 @@ const layers: Readonly<Record<string, readonly string[] | 'all earlier'>> = {
     'errors',
     'event-loop',
     'limited-file',
-    'list-at',
     'memory',
     'merge',
     'steady-counter',

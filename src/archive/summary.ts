@@ -1,4 +1,3 @@
-import { groupBy } from '../engine/list-at.ts';
 import { HOUR_MS, WEEK_MS } from '../engine/units.ts';
 import { isOfInstance, type Measure } from '../usage/measures.ts';
 import { startOfWeek } from './journal.ts';
@@ -62,7 +61,7 @@ export class MeansBySeries {
     const targets = series.map((one) => (isWanted(one) ? this.#open(one) : undefined));
     const stepAt = (atMs: number) => Math.floor((atMs - fromMs) / stepMs);
     const stepOf = (row: DecodedRow) => (stepAt(row.fromMs) === stepAt(row.toMs - 1) ? stepAt(row.fromMs) : undefined);
-    for (const [step, own] of groupBy(rows, stepOf))
+    for (const [step, own] of Map.groupBy(rows, stepOf))
       if (step !== undefined) addStep(targets, own, fromMs + step * stepMs, stepMs);
       else for (const row of own) addRow(targets, row);
   }

@@ -1,4 +1,3 @@
-import { groupBy } from '../engine/list-at.ts';
 import { DAY_MS } from '../engine/units.ts';
 import { overlapMs, type Period } from './calendar.ts';
 import { checksumOf, type Journal } from './journal.ts';
@@ -65,7 +64,7 @@ export class Table<Cells extends object> {
         if ('names' in record) headers.set(record.id, record.names);
         else all.push(record);
       const within = select(all).filter((row) => overlapMs(row, period) > 0);
-      for (const rows of groupBy(within, ({ header, more = [] }) => header + more.join('\n')).values()) {
+      for (const rows of Map.groupBy(within, ({ header, more = [] }) => header + more.join('\n')).values()) {
         const { header, more = [] } = rows[0] as StoredRow;
         const names = headers.get(header)?.concat(more);
         if (names) yield { names, rows };

@@ -1,4 +1,3 @@
-import { groupBy } from '../engine/list-at.ts';
 import { MINUTE_MS } from '../engine/units.ts';
 import { daysOf, overlapMs, type Period, unite } from './calendar.ts';
 import { type Journal, startOfWeek } from './journal.ts';
@@ -179,7 +178,7 @@ export class UptimeFile {
     });
     const monitored: Period[] = [];
     for (const { names, rows } of groups)
-      for (const [day, ofDay] of groupBy(rows, ({ fromMs }) => uptime.dayAt(fromMs)))
+      for (const [day, ofDay] of Map.groupBy(rows, ({ fromMs }) => uptime.dayAt(fromMs)))
         monitored.push(...addRows(uptime, day, { names, rows: ofDay }, keys));
     uptime.monitored = unite(monitored);
     return uptime;

@@ -1,5 +1,4 @@
 import { crc32 } from 'node:zlib';
-import { groupBy } from '../engine/list-at.ts';
 import type { Measure } from '../usage/measures.ts';
 import type { Period } from './calendar.ts';
 import type { Journal } from './journal.ts';
@@ -109,7 +108,7 @@ export class ValueFiles {
   /** @param period within one day of UTC. @throws the first error, after it has tried all files */
   append(period: Period, means: Iterable<readonly [SeriesId, Mean | undefined]>): void {
     const errors: unknown[] = [];
-    for (const [file, fileMeans] of groupBy(means, ([series]) => fileOfSeries(series)))
+    for (const [file, fileMeans] of Map.groupBy(means, ([series]) => fileOfSeries(series)))
       try {
         this.#table(file).append(period, new Map(fileMeans.map(([series, mean]) => [nameOf(series), mean])), encode);
       } catch (error) {

@@ -1,4 +1,3 @@
-import { groupBy } from '../engine/list-at.ts';
 import { merge } from '../engine/merge.ts';
 import { withAlertLabels } from './framework/alert-labels.ts';
 import type { CheckInput } from './framework/check.ts';
@@ -194,7 +193,7 @@ export function findFaults(input: CheckInput, evidence?: Evidence): readonly Fin
   const past = pastOf(input);
   const isProjectOmitted = hasLoneProject(input);
   const context = merge(input, { check: '', findings });
-  const previousByCheck = groupBy(input.previousFindings ?? [], ({ check }) => check);
+  const previousByCheck = Map.groupBy(input.previousFindings ?? [], ({ check }) => check);
   for (const definition of faults) {
     const { check, name, delays } = definition;
     if (!check) continue;

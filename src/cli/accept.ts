@@ -1,6 +1,5 @@
 import type { ExpectationsConfig } from '../config/expectations.ts';
 import { loadConfig } from '../config/load.ts';
-import { groupBy } from '../engine/list-at.ts';
 import { insights } from '../insights/index.ts';
 import type { KnownThing } from '../model/inventories/things.ts';
 import { missingThing } from '../model/things-of-facts.ts';
@@ -74,7 +73,7 @@ function listAll(installation: Installation, missing: readonly KnownThing[], rem
 /** A monitor and a manager often have the same name, and so do the parts of different servers. */
 function listRemovals(missing: readonly KnownThing[], expected: readonly Pattern[]): Removals {
   const removals = new Map<string, readonly string[]>();
-  for (const namesakes of groupBy(missing, ({ name }) => name).values())
+  for (const namesakes of Map.groupBy(missing, ({ name }) => name).values())
     for (const thing of namesakes) {
       // It stays expected until the entry is deleted.
       if (expected.some((entry) => matches(entry, thing))) continue;

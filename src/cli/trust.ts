@@ -2,7 +2,6 @@ import { dirname } from 'node:path';
 import { parseDocument } from 'yaml';
 import { loadConfig } from '../config/load.ts';
 import { describeError } from '../engine/errors.ts';
-import { groupBy } from '../engine/list-at.ts';
 import { insights } from '../insights/index.ts';
 import { readText } from '../protocols/text-file.ts';
 import { type Handshake, shakeHands } from '../protocols/tls/handshake.ts';
@@ -34,7 +33,7 @@ export async function updatePins(file: string, prompt: Prompt): Promise<void> {
   checkWritable(file);
   const oldText = readText(file);
   const document = parseDocument(oldText, { merge: true });
-  const clusters = [...groupBy(listPins(document, dirname(file)), ({ fingerprint }) => fingerprint)].filter(
+  const clusters = [...Map.groupBy(listPins(document, dirname(file)), ({ fingerprint }) => fingerprint)].filter(
     ([, pins]) => pins.some(({ endpoints }) => endpoints.length > 0),
   );
   if (clusters.length === 0) print(`${file} pins no certificate of LXD or Incus.`);

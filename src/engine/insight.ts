@@ -1,6 +1,5 @@
 import type { z } from 'zod';
 import type { WallMs } from './clock.ts';
-import { listAt } from './list-at.ts';
 import type { Emit, Metric } from './metric.ts';
 import type { TargetView } from './target.ts';
 
@@ -104,7 +103,7 @@ function createFactsView(views: readonly TargetView[]): FactsView {
     const shortLists = snapshot?.reads?.flatMap((read) => read.shortLists);
     const oldLists = snapshot?.reads?.flatMap((read) => read.oldLists ?? []);
     if (snapshot)
-      listAt(factsBySource, source).push({
+      factsBySource.getOrInsert(source, []).push({
         source,
         target,
         up,
@@ -113,7 +112,7 @@ function createFactsView(views: readonly TargetView[]): FactsView {
         oldLists,
         shortLists,
       });
-    if (lastCycle && !isOutdated) listAt(reachabilityBySource, source).push({ target, up });
+    if (lastCycle && !isOutdated) reachabilityBySource.getOrInsert(source, []).push({ target, up });
   }
   return {
     of: <F extends object>({ alternativeSource = '', source }: FactsOf<F>) =>

@@ -1,5 +1,4 @@
 import { enumerate } from '../checks/framework/finding.ts';
-import { groupBy } from '../engine/list-at.ts';
 import { membersByName } from '../model/members/index-of-members.ts';
 import type { Remainder } from '../model/redundancy/services/remainder.ts';
 import { remainsWithout } from '../model/redundancy/services/remainder.ts';
@@ -15,7 +14,7 @@ export function prepareServices({ facts, outdated = [] }: Cluster, services: rea
   const judged = services
     .filter(({ servedMember = '', subject }) => subject && !isOff(facts, servedMember))
     .map((service) => withUnknownUnits(service, unread));
-  const kinds = [...groupBy(judged, ({ of }) => of.condition)];
+  const kinds = [...Map.groupBy(judged, ({ of }) => of.condition)];
   return (reboot) => kinds.flatMap(([condition, ofKind]) => (condition ? judgeKind(reboot, condition, ofKind) : []));
 }
 

@@ -1,6 +1,5 @@
 import { plural } from '../checks/framework/finding.ts';
 import type { FactsView } from '../engine/insight.ts';
-import { groupBy } from '../engine/list-at.ts';
 import { currentList } from '../model/known-list.ts';
 import { currentLinks } from '../model/network/links.ts';
 import { meshLinks } from '../model/network/mesh-links.ts';
@@ -43,7 +42,7 @@ const tunnelEnds = oncePerView((facts) => indexEnds(facts, currentList(facts, ov
 function judgeTunnels({ facts, member: rebooted }: Reboot): readonly Outcome[] {
   const { count, down } = tunnelEnds(facts)(rebooted);
   if (down.length === 0) return allUp(count, 'tunnel end');
-  const pairs = groupBy(down, ({ member, peer }) => [member, peer].toSorted().join(' and '));
+  const pairs = Map.groupBy(down, ({ member, peer }) => [member, peer].toSorted().join(' and '));
   return [...pairs].map(([pair, [tunnel]]) =>
     already({
       check: 'OvnTunnelDown',

@@ -1,6 +1,5 @@
 import type { CheckInput } from '../checks/framework/check.ts';
 import { causesFirst, type DatedFinding } from '../checks/framework/finding.ts';
-import { groupBy } from '../engine/list-at.ts';
 import { isRunning } from '../model/cluster-view.ts';
 import { homeMemberOf, instanceName, knownInstances } from '../model/instances/index-of-instances.ts';
 import { hasFailed } from '../model/instances/instances.ts';
@@ -130,18 +129,18 @@ const describeEvacuation = ({ destinations }: Reboot): Pick<Preflight, 'moves' |
 /** Returns a function that lists the units of a member. A daemon with several functions works if any of them does. */
 function prepareUnits({ facts, services }: Cluster): (member: string) => Preflight['units'] {
   const osds = facts.of(cephFacts).some(({ up }) => up) ? services.osds : [];
-  const daemons = groupBy(
+  const daemons = Map.groupBy(
     [...osds, ...services.all.flatMap(({ subject, units }) => (subject ? units : []))].filter(
       ({ thing }) => thing !== undefined,
     ),
     ({ host }) => (host.instance ? homeMemberOf(host.instance) : host.member),
   );
-  const instances = groupBy(knownInstances(facts) ?? [], homeMemberOf);
+  const instances = Map.groupBy(knownInstances(facts) ?? [], homeMemberOf);
   return (member) => {
     const { answers = false, status } = membersByName(facts).get(member) ?? {};
     return [
       { thing: thingId('server', member), works: answers && status === 'online' },
-      ...[...groupBy(daemons.get(member) ?? [], ({ thing }) => thing?.id ?? '')].map(([thing, units]) => ({
+      ...[...Map.groupBy(daemons.get(member) ?? [], ({ thing }) => thing?.id ?? '')].map(([thing, units]) => ({
         thing,
         works: units.some(({ host, works }) => works && !isHostDown(facts, host)),
       })),

@@ -1,6 +1,5 @@
 import { coveredMs } from '../archive/calendar.ts';
 import { plural } from '../checks/framework/finding.ts';
-import { groupBy } from '../engine/list-at.ts';
 import { MINUTE_MS } from '../engine/units.ts';
 import { formatDuration } from '../usage/format.ts';
 import type { Report, ReportedIncident } from './report.ts';
@@ -39,7 +38,7 @@ function toRow(equal: readonly ReportedIncident[], report: Report): IncidentRow 
 
 /** The outages, the longest first, and then the others by their start. */
 export const listIncidentRows = (report: Report): readonly IncidentRow[] =>
-  [...groupBy(report.incidents, kindOf).values()]
+  [...Map.groupBy(report.incidents, kindOf).values()]
     .map((equal) => toRow(equal, report))
     .sort((a, b) => (b.outageMs ?? -1) - (a.outageMs ?? -1));
 

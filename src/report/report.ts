@@ -2,7 +2,6 @@ import { addDays, coveredMs, lastDays, type Period } from '../archive/calendar.t
 import { keyOfSubject, MONITORING, type Subject, sumTimes, type Times, UptimeByDay } from '../archive/uptime.ts';
 import { hasLoneProject } from '../checks/framework/lone-project.ts';
 import { listProbeTitles } from '../checks/probes/titles.ts';
-import { groupBy } from '../engine/list-at.ts';
 import { DAY_MS } from '../engine/units.ts';
 import { listDrives } from '../model/hardware/drives/drives.ts';
 import { type InstanceCopies, listCopies } from '../model/instances/upkeep.ts';
@@ -186,7 +185,7 @@ function listUptime(
   const losses = entries.flatMap(({ affected = [], outages }) =>
     affected.filter((loss) => downtimeOf(loss, outages).length > 0),
   );
-  const outages = groupBy(
+  const outages = Map.groupBy(
     losses.flatMap(({ kind, names }) => names.map((name) => ({ kind, name }))),
     keyOfSubject,
   );

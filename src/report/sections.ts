@@ -1,6 +1,5 @@
 import { uptimePercent } from '../archive/uptime.ts';
 import { capitalized, enumerate, plural } from '../checks/framework/finding.ts';
-import { groupBy } from '../engine/list-at.ts';
 import { DAY_MS, MINUTE_MS } from '../engine/units.ts';
 import { formatDuration } from '../usage/format.ts';
 import { stateWord } from '../verdict/text/headline.ts';
@@ -73,7 +72,9 @@ function describeOtherSpaces({ filling, hasArchive, notFilling: { steady, tooNew
 function uptimeSection({ hasArchive, outageMs, uptime }: Report) {
   const rows = uptime.filter(({ times }) => times.down > 0);
   const rest = uptime.slice(rows.length);
-  const others = [...groupBy(rest, ({ kind }) => kind)].map(([kind, { length }]) => countOthers(length, rows, kind));
+  const others = [...Map.groupBy(rest, ({ kind }) => kind)].map(([kind, { length }]) =>
+    countOthers(length, rows, kind),
+  );
   const noData = describeNoData(rest.map(({ noDataMs }) => noDataMs));
   const notes = [
     !hasArchive && 'Uptime needs expectations.state_file.',

@@ -1,7 +1,6 @@
 import { affectsState, type DatedFinding, enumerate, type Finding } from '../checks/framework/finding.ts';
 import type { FaultName } from '../engine/fault-names.ts';
 import type { FactsView } from '../engine/insight.ts';
-import { groupBy } from '../engine/list-at.ts';
 import { DAY_MS } from '../engine/units.ts';
 import { listRebootNeeds } from '../model/instances/upkeep.ts';
 import { thingOf } from '../model/things.ts';
@@ -48,7 +47,7 @@ export function listTasks(result: LatestResult, { certificates, outlooks }: Upke
   const timeOf = ({ dueMs, when }: Task) => dueMs ?? (when === 'now' ? 0 : Number.MAX_VALUE);
   tasks.sort((a, b) => timeOf(a) - timeOf(b));
   // One action can repair several faults.
-  return [...groupBy(tasks, (task) => `${task.text} ${timeOf(task)}`).values()].map((same) => ({
+  return [...Map.groupBy(tasks, (task) => `${task.text} ${timeOf(task)}`).values()].map((same) => ({
     ...(same[0] as Task),
     detail: same.map(({ detail }) => detail).join('; '),
   }));
@@ -85,7 +84,7 @@ function ofQuietFindings({ findings }: LatestResult): readonly Task[] {
       !(one.cause || one.isUnconfirmed || one.isMaintenance) &&
       !(one.state === 'info' && one.acceptedUntilMs),
   );
-  return [...groupBy(quiet, (one) => `${faultKey(one)} ${one.acceptedUntilMs}`).values()].map((group) => {
+  return [...Map.groupBy(quiet, (one) => `${faultKey(one)} ${one.acceptedUntilMs}`).values()].map((group) => {
     const dueMs = group[0]?.acceptedUntilMs;
     const causes = group as [DatedFinding];
     const { what } = describeIncident({ causes, effects: [], losses: [] });
@@ -115,7 +114,7 @@ function ofForecast(outlook: Outlook, nowMs: number): Task | [] {
 }
 
 const ofReboots = (facts: FactsView): readonly Task[] =>
-  [...groupBy(listRebootNeeds(facts), ({ reason }) => reason)].map(([reason, needs]) => {
+  [...Map.groupBy(listRebootNeeds(facts), ({ reason }) => reason)].map(([reason, needs]) => {
     const members = needs.map(({ member }) => member);
     return {
       when: 'later',

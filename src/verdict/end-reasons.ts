@@ -1,7 +1,6 @@
 import type { CheckInput } from '../checks/framework/check.ts';
 import { type DatedFinding, findingKey, isWorse, labelSetsOf, mutedUntilOf } from '../checks/framework/finding.ts';
 import { faultsByName } from '../checks/index.ts';
-import { groupBy } from '../engine/list-at.ts';
 import { hidesOtherFaults, isSeenWorking } from './incidents/states/seen-working.ts';
 import { allFindingsOf, type Verdict } from './incidents/verdict.ts';
 
@@ -27,7 +26,7 @@ export class EndReasons {
     this.#input = input;
     this.#verdict = verdict;
     const findings = allFindingsOf(verdict);
-    this.#byThing = groupBy(findings, ({ thing }) => thing);
+    this.#byThing = Map.groupBy(findings, ({ thing }) => thing);
     this.#formerKeys = new Set(findings.flatMap(({ formerId }) => (formerId ? findingKey(formerId) : [])));
   }
 

@@ -1,7 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { driveFaults } from '../../src/checks/hardware/drives.ts';
-import { groupBy } from '../../src/engine/list-at.ts';
 import { decodeDeviceHealth } from '../../src/protocols/ceph-monitor/answers/device-health.ts';
 import { inputOf } from '../../test/checks/judging.ts';
 import { labels } from './labels.ts';
@@ -34,7 +33,7 @@ async function judge(sample: Sample) {
 type Result = Awaited<ReturnType<typeof judge>>;
 
 function printByFamily(title: string, drives: readonly Result[]): void {
-  const groups = [...groupBy(drives, ({ family }) => family)].sort(([, a], [, b]) => b.length - a.length);
+  const groups = [...Map.groupBy(drives, ({ family }) => family)].sort(([, a], [, b]) => b.length - a.length);
   const counts = groups.map(([family, same]) => `${same.length} ${family}`);
   process.stdout.write(`${title}: ${drives.length} (${counts.join('; ')})\n`);
 }
@@ -43,7 +42,7 @@ const [folder] = process.argv.slice(2);
 if (!folder) throw new Error('usage: tsx tools/drive-fleet/main.ts FOLDER');
 const results: Result[] = [];
 for (const sample of readSamples(folder)) results.push(await judge(sample));
-for (const [found, same] of groupBy(results, (result) => result.found))
+for (const [found, same] of Map.groupBy(results, (result) => result.found))
   process.stdout.write(`${found || 'no finding'}: ${same.length}\n`);
 for (const [index, [title, checks]] of labels.entries()) {
   const faulty = results.filter(({ expected }) => expected[index] === true);

@@ -1,4 +1,3 @@
-import { groupBy } from '../../engine/list-at.ts';
 import { absenceLabels, absences } from '../../model/redundancy/survival/absences.ts';
 import type { CheckInput } from './check.ts';
 import type { Past } from './confirmation.ts';
@@ -35,7 +34,7 @@ function lookupIn(keys: readonly string[], list: () => readonly Labels[]) {
   const keyOf = (labels: Labels) => JSON.stringify(keys.map((name) => labels[name] ?? ''));
   let index: ReadonlyMap<string, readonly Labels[]> | undefined;
   return (known: Labels): Labels | undefined => {
-    index ??= groupBy(list(), keyOf);
+    index ??= Map.groupBy(list(), keyOf);
     const agrees = ([name, value]: [string, string | undefined]) => !value || (known[name] ?? value) === value;
     return index.get(keyOf(known))?.find((entry) => Object.entries(entry).every(agrees));
   };

@@ -1,4 +1,3 @@
-import { groupBy } from '../../engine/list-at.ts';
 import type { ThingKind } from '../../model/things.ts';
 import { timing } from '../../model/timing.ts';
 import { type Finding, isLostClusterQuorum, rankOf } from './finding.ts';
@@ -19,7 +18,7 @@ export function findDirectCauses<F extends Finding>(
   findings: readonly F[],
   { isAccepted = () => false, predatesMaintenance = () => false }: CauseOptions<F> = {},
 ): ReadonlyMap<F, F> {
-  const byThing = groupBy(findings, ({ thing }) => thing);
+  const byThing = Map.groupBy(findings, ({ thing }) => thing);
   const findingsOf = (things: readonly string[] = []) => things.flatMap((thing) => byThing.get(thing) ?? []);
   const directCauses = new Map<F, F>();
   const wideOutage = findings.find((one) => one.silence === 'total' || isLostClusterQuorum(one));

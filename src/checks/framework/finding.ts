@@ -1,6 +1,5 @@
 import type { ClusterPart } from '../../engine/cluster-part.ts';
 import type { FaultName } from '../../engine/fault-names.ts';
-import { listAt } from '../../engine/list-at.ts';
 import type { SharedStep } from '../../model/network/paths/path.ts';
 import type { Thing } from '../../model/things.ts';
 import { idsOfWholes, thingId } from '../../model/things.ts';
@@ -201,7 +200,8 @@ export const labelSetsOf = ({ labels = {} }: Pick<Fault, 'labels'>): readonly La
 /** Returns a function that lists the findings about a thing and its parts. */
 export function indexByThing<F extends Finding>(findings: readonly F[]): (thing: Thing) => readonly F[] {
   const index = new Map<string, F[]>();
-  for (const finding of findings) for (const id of idsOfWholes(finding.subject)) listAt(index, id).push(finding);
+  for (const finding of findings)
+    for (const id of idsOfWholes(finding.subject)) index.getOrInsert(id, []).push(finding);
   return ({ id }) => index.get(id) ?? [];
 }
 

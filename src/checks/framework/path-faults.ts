@@ -1,4 +1,3 @@
-import { groupBy } from '../../engine/list-at.ts';
 import type { PathFaults, Step } from '../../model/network/paths/path.ts';
 import { contains, parsePrefix } from '../../model/routing/prefix.ts';
 import { type Thing, thingOf } from '../../model/things.ts';
@@ -21,7 +20,7 @@ export function faultsForPaths(
   findingsAbout: (thing: Thing) => readonly Judged[],
 ): PathFaults {
   const outages = findings.filter(({ state }) => state === 'broken');
-  const byStep = groupBy(outages, ({ cuts }) => cuts);
+  const byStep = Map.groupBy(outages, ({ cuts }) => cuts);
   // The address families of a port are its parts. Those of a network are other members.
   const ownFindings = (thing: Thing) =>
     findingsAbout(thing).filter((finding) => thing.kind === 'nic' || finding.thing === thing.id);

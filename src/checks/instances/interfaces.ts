@@ -1,5 +1,4 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { instanceName } from '../../model/instances/index-of-instances.ts';
 import { currentList } from '../../model/known-list.ts';
 import {
@@ -79,7 +78,7 @@ function findSharedUplinkAddresses(facts: FactsView): readonly Fault[] {
   const thingOfNetwork = ({ name, project }: NetworkFacts) => thingOf('network', project, name, 'uplink', 'address');
   const holders = listUplinkConflicts(facts).flatMap((one) => one.networks.map((network) => ({ ...one, network })));
   // One finding for both address families.
-  return [...groupBy(holders, ({ network }) => network)].map(([network, conflicts]) => {
+  return [...Map.groupBy(holders, ({ network }) => network)].map(([network, conflicts]) => {
     const all = [...new Set(conflicts.flatMap(({ networks }) => networks))];
     const others = enumerate(all.filter((other) => other !== network).map(titleOf));
     const addresses = enumerate(conflicts.map(({ address }) => address));

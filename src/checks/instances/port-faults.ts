@@ -1,4 +1,3 @@
-import { groupBy } from '../../engine/list-at.ts';
 import type { Port } from '../../model/network/segments.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { CheckContext } from '../framework/check.ts';
@@ -52,9 +51,9 @@ export function withSegmentFaults(
   };
   const due = previousFindings.filter((one) => one.check === check && (!one.isUnconfirmed || hasLasted(one)));
   const dueThings = new Set(due.map(({ thing }) => thing));
-  return [...groupBy(found, ({ port }) => port.segment?.join()).values()].flatMap((all) => {
+  return [...Map.groupBy(found, ({ port }) => port.segment?.join()).values()].flatMap((all) => {
     const faults = all.map(({ fault }) => fault);
-    const byKind = groupBy(
+    const byKind = Map.groupBy(
       all.filter(({ isExcused }) => !isExcused),
       ({ kind }) => kind,
     );

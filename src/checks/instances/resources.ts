@@ -1,5 +1,4 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { DAY_MS, percent } from '../../engine/units.ts';
 import { instanceName } from '../../model/instances/index-of-instances.ts';
 import { instanceDisks } from '../../model/instances/instance-disks.ts';
@@ -182,7 +181,7 @@ function findFullDisks({ facts, limits }: CheckInput): readonly Fault[] {
   const fullest = new Map(
     fullDisks.toSorted((a, b) => a.usedRatio - b.usedRatio).map((disk) => [instanceName(disk), disk]),
   );
-  const disksByInstance = groupBy(fullDisks, instanceName);
+  const disksByInstance = Map.groupBy(fullDisks, instanceName);
   return [...fullest].map(([name, disk]) => ({
     state: 'degraded',
     thing: instanceThing(disk),

@@ -1,4 +1,3 @@
-import { groupBy } from '../../engine/list-at.ts';
 import { instanceName } from '../../model/instances/index-of-instances.ts';
 import type { Listener } from '../../model/network/listeners.ts';
 import { doubtAbout, formerHolders, listListeners } from '../../model/network/listeners.ts';
@@ -77,7 +76,7 @@ function checkTargets(
     return !doubt || (doubt === 'stopped' && isConfirmed);
   });
   if (items.length === 0) return [];
-  const byPort = groupBy(targets, ({ ports }) => `${ports?.protocol} ${ports?.listen}`);
+  const byPort = Map.groupBy(targets, ({ ports }) => `${ports?.protocol} ${ports?.listen}`);
   const hasDeadPort = [...byPort.values()].some((ofPort) => ofPort.every(({ address }) => items.includes(address)));
   const name = `${kind} ${listener.address} of ${network.project}/${network.name}${memberSuffix(member)}`;
   return [

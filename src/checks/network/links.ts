@@ -1,5 +1,4 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { describeLostCables } from '../../model/network/cables/describe.ts';
 import { findCables } from '../../model/network/cables.ts';
 import { networksByName } from '../../model/network/index-of-networks.ts';
@@ -23,7 +22,7 @@ import type { Fault } from '../framework/finding.ts';
 import { delay, template } from '../framework/template.ts';
 import { cableAction } from './cable-action.ts';
 
-const linksByMember = oncePerView((facts) => groupBy(linksAndBonds(facts), ({ member }) => member));
+const linksByMember = oncePerView((facts) => Map.groupBy(linksAndBonds(facts), ({ member }) => member));
 
 /** The server lists a managed bridge before it has created it. */
 const isBeingCreated = (facts: FactsView, { device }: LinkFacts): boolean =>

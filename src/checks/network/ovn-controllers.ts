@@ -1,5 +1,4 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { listAt } from '../../engine/list-at.ts';
 import { currentList, knownList } from '../../model/known-list.ts';
 import { currentVswitches } from '../../model/network/uplinks.ts';
 import { chassisBehind, MAX_CONFIRMATION_DELAY_SECONDS } from '../../model/redundancy/services/gateways.ts';
@@ -159,7 +158,7 @@ const ovnSystemIdShared = defineFault({
 function hostsBySystemId(facts: FactsView): ReadonlyMap<string, readonly string[]> {
   const membersById = new Map<string, string[]>();
   for (const { member, systemId } of currentVswitches(facts))
-    if (systemId !== undefined) listAt(membersById, systemId).push(member);
+    if (systemId !== undefined) membersById.getOrInsert(systemId, []).push(member);
   const writersById = currentList(facts, ovnFacts, 'chassis').map(
     ({ chassis, writers = [] }) => [chassis, writers] as const,
   );

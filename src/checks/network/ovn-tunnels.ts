@@ -1,4 +1,3 @@
-import { groupBy } from '../../engine/list-at.ts';
 import { currentList } from '../../model/known-list.ts';
 import { currentLinks } from '../../model/network/links.ts';
 import { meshLinks } from '../../model/network/mesh-links.ts';
@@ -44,7 +43,7 @@ function findCommonEnds(facts: CheckInput['facts']): ReadonlyMap<string, CommonE
     ({ member, peer, up }) => up === false && !meshLinksBetween(facts, member, peer).some((id) => failedLinks.has(id)),
   );
   const all = indexPeers(failed);
-  const byEnd = groupBy(failed, ({ member, peer }) => {
+  const byEnd = Map.groupBy(failed, ({ member, peer }) => {
     const lead = (all.get(member)?.size ?? 0) - (all.get(peer)?.size ?? 0);
     return lead === 0 ? undefined : lead > 0 ? member : peer;
   });

@@ -1,6 +1,5 @@
 import { bracketIPv6 } from '../../engine/brackets.ts';
 import type { FactsView } from '../../engine/insight.ts';
-import { listAt } from '../../engine/list-at.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { instancesByName } from '../../model/instances/index-of-instances.ts';
 import { isIdle } from '../../model/instances/instances.ts';
@@ -75,7 +74,8 @@ export function prepareCauses(context: CheckContext): Explainer {
     .filter(canExplain);
   const about = indexByThing(findings);
   const affecting = new Map<string, Finding[]>();
-  for (const finding of findings) for (const { thing } of finding.affects ?? []) listAt(affecting, thing).push(finding);
+  for (const finding of findings)
+    for (const { thing } of finding.affects ?? []) affecting.getOrInsert(thing, []).push(finding);
   const previous = new Map(previousFindings.map((finding) => [finding.key, finding]));
   const paths = faultsForPaths(findings, about);
   const openWays = listOpenWays(context, paths);

@@ -1,4 +1,3 @@
-import { groupBy } from '../../engine/list-at.ts';
 import type { PlacedProbe } from '../../model/probes/probes.ts';
 
 /** The caches of routes and neighbours expire at different times, so one fault fails its probes over some minutes. */
@@ -17,5 +16,5 @@ export function groupByStart(
     episodeOf.set(startMs, episode);
     lastMs = startMs;
   }
-  return [...groupBy(probes, (probe) => episodeOf.get(startOf(probe))).values()];
+  return [...Map.groupBy(probes, (probe) => episodeOf.get(startOf(probe))).values()];
 }

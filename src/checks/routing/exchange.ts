@@ -1,4 +1,3 @@
-import { groupBy } from '../../engine/list-at.ts';
 import { familyTitle } from '../../engine/units.ts';
 import {
   DEFAULT_ROUTE,
@@ -101,7 +100,7 @@ const bgpRoutesGone = defineFault({
 });
 
 function findEmptyDirections(input: CheckInput): readonly Fault[] {
-  const groups = groupBy(
+  const groups = Map.groupBy(
     listExchanges(input),
     ({ direction, family, peer }) => outageThing(peer.vrf, direction, family).id,
   );

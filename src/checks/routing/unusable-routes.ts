@@ -1,4 +1,3 @@
-import { groupBy } from '../../engine/list-at.ts';
 import { familyTitle } from '../../engine/units.ts';
 import { ADVERTISED_PREFIX, splitPrefixName } from '../../model/inventories/advertised-things.ts';
 import { DEFAULT_ROUTE, hasDefaultRoute } from '../../model/inventories/connectivity-things.ts';
@@ -63,7 +62,7 @@ export const bgpRoutesUnusable = defineFault({
   delays: [afterAChange],
   check: {
     part: 'routing',
-    find: (input) => [...groupBy(listNeeded(input), ({ thing }) => thing.id).values()].map(describeRoutes),
+    find: (input) => [...Map.groupBy(listNeeded(input), ({ thing }) => thing.id).values()].map(describeRoutes),
   },
   alert: {
     file: 'frr',

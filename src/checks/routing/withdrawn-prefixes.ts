@@ -1,4 +1,3 @@
-import { groupBy } from '../../engine/list-at.ts';
 import {
   ADVERTISED_PREFIX,
   prefixName,
@@ -109,7 +108,7 @@ export function findWithdrawnPrefixes(input: CheckInput): readonly Fault[] {
   const outages = listWithdrawals(input).filter(
     ({ isOutage, prefix }) => isOutage && !unreachablePrefixes.includes(prefix),
   );
-  const byName = groupBy(outages, ({ name }) => name);
+  const byName = Map.groupBy(outages, ({ name }) => name);
   return [...byName].map(([name, withdrawals]) => ({
     state: 'broken',
     thing: thingOf('prefix', name, 'advertised'),
@@ -142,7 +141,7 @@ export function findPartlyWithdrawn(input: CheckInput): readonly Fault[] {
         )
         .map((peer) => ({ ...withdrawal, peer })),
     );
-  return [...groupBy(losses, ({ peer }) => peer)].map(([peer, own]) => {
+  return [...Map.groupBy(losses, ({ peer }) => peer)].map(([peer, own]) => {
     const [router, items] = [own[0]?.router ?? '', own.map(({ prefix }) => prefix)];
     return {
       state: 'degraded',

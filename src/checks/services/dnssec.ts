@@ -1,4 +1,3 @@
-import { listAt } from '../../engine/list-at.ts';
 import { dnsServers, signedZones } from '../../model/services/dns.ts';
 import { thingOf } from '../../model/things.ts';
 import type { Signature } from '../../sources/dns/facts.ts';
@@ -57,7 +56,8 @@ function findExpiringSignatures({ facts, limits, nowMs }: CheckInput): readonly 
   const byZone = new Map<string, (Signature & { readonly group: string })[]>();
   for (const { server, signatures = new Map<string, Signature>() } of dnsServers(facts))
     if (server.role === 'authoritative')
-      for (const [zone, signature] of signatures) listAt(byZone, zone).push({ ...signature, group: server.group });
+      for (const [zone, signature] of signatures)
+        byZone.getOrInsert(zone, []).push({ ...signature, group: server.group });
   return [...byZone].flatMap(([zone, signatures]) => {
     const [earliest] = signatures
       .filter(
@@ -109,7 +109,7 @@ const dnsDelegationBroken = defineFault({
 function findBrokenDelegations({ facts }: CheckInput): readonly Fault[] {
   const zones = signedZones(facts);
   const untrusted = new Map<string, string[]>();
-  for (const { isTrusted, server, zone } of zones) if (!isTrusted) listAt(untrusted, zone).push(server.name);
+  for (const { isTrusted, server, zone } of zones) if (!isTrusted) untrusted.getOrInsert(zone, []).push(server.name);
   return [...untrusted].map(([name, servers]) => {
     const isTrustedElsewhere = zones.some(({ isTrusted, zone }) => zone === name && isTrusted);
     return {

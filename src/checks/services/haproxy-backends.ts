@@ -1,5 +1,4 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { type Backend, backendsOf } from '../../model/services/backends.ts';
 import { partOf, thingOf } from '../../model/things.ts';
 import { programThing } from '../../model/things-of-facts.ts';
@@ -112,7 +111,7 @@ function listDisagreeing(finding: Finding, facts: FactsView): readonly Side[] {
 /** Servers that are in maintenance or drained are not failing. */
 function findFailingServers({ balancers, name: backend, project, proxy, servers }: Backend): readonly Fault[] {
   const failing = servers.filter(({ isFailing }) => isFailing);
-  const byMember = groupBy(failing, ({ homeMember = '' }) => homeMember);
+  const byMember = Map.groupBy(failing, ({ homeMember = '' }) => homeMember);
   return failing.map(({ homeMember: member = '', instance, isUp, name }) => ({
     state: 'degraded',
     thing: thingOf('backend', backend, name),

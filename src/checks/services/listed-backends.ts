@@ -1,4 +1,3 @@
-import { groupBy } from '../../engine/list-at.ts';
 import { currentList } from '../../model/known-list.ts';
 import { thingOf } from '../../model/things.ts';
 import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
@@ -18,7 +17,7 @@ const hasFailed = ({ status }: Backend): boolean => status === 'offline' || stat
 const serviceThing = ({ protocol, vip }: Backend) => thingOf('balanced', `${vip}/${protocol}`);
 
 export const findListedOutages: Find = (input) =>
-  [...groupBy(listBackends(input), (backend) => serviceThing(backend).id).values()]
+  [...Map.groupBy(listBackends(input), (backend) => serviceThing(backend).id).values()]
     .filter((backends) => backends.every(hasFailed))
     .map(([first]) => {
       const { network, project, protocol, vip } = first as Backend;

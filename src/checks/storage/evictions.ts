@@ -1,5 +1,4 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { systemMessage } from '../../engine/plain-text.ts';
 import { viewCluster } from '../../model/cluster-view.ts';
 import { currentList, knownList } from '../../model/known-list.ts';
@@ -33,7 +32,7 @@ function findEvictedClients({ check, facts, previousFindings = [] }: CheckContex
       .filter(({ address }) => !earlier.some(({ items }) => items?.includes(address)))
       .map((eviction) => ({ ...eviction, host: hostOf(eviction, facts) })),
   ].filter(({ address, atMs, host }) => blocklist?.includes(address) && !hasNewMounts(host, atMs));
-  return [...groupBy(evictions, ({ host }) => host)].map(([host, own]): Fault => {
+  return [...Map.groupBy(evictions, ({ host }) => host)].map(([host, own]): Fault => {
     const { atMs = 0, reason = '' } = own.at(-1) ?? {};
     return {
       state: 'degraded',

@@ -2,7 +2,6 @@ import { enumerate } from '../../checks/framework/finding.ts';
 import { parseNoProxyEntry, splitNoProxy } from '../../config/no-proxy.ts';
 import { PROXY_EXAMPLE, type ProxyConfig, type ProxyUrl, parseProxyUrl } from '../../config/proxy.ts';
 import { describeError } from '../../engine/errors.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { basic } from '../../protocols/http/authorization.ts';
 import { destinationOf, type IntegrationContext } from './integrations.ts';
 import type { Receiver } from './receivers.ts';
@@ -103,7 +102,7 @@ const reasons: Readonly<Record<Exclude<Path, 'proxy'>, string>> = {
 /** Names no host of a receiver, because its URL is secret. */
 export function describeProxy(receivers: readonly Receiver[], proxy: OutboundProxy | undefined): readonly string[] {
   if (!proxy) return [];
-  const byPath = groupBy(receivers, (receiver) => choosePath(receiver, proxy.exceptions));
+  const byPath = Map.groupBy(receivers, (receiver) => choosePath(receiver, proxy.exceptions));
   const namesOf = (path: Path) => (byPath.get(path) ?? []).map(({ name }) => name);
   const list = (path: Path) => enumerate(namesOf(path), receivers.length);
   const direct = (['private', 'listed', 'mail'] as const).filter((path) => byPath.has(path));

@@ -1,5 +1,4 @@
 import { type MetricNames, readsFamily } from '../../checks/framework/metric-names.ts';
-import { listAt } from '../../engine/list-at.ts';
 import type { SourceSettings } from '../../engine/source.ts';
 import type { InsightResult } from '../../insights/run-insight.ts';
 import type { ShippedPanel } from '../alerts/shipped-panels.ts';
@@ -40,7 +39,7 @@ export function listWithoutInput(
   };
   const alerts = input.alerts.filter((alert) => hasNoData(alert) && !listedAlerts.has(alert.name));
   const panelTitles = new Map<string, string[]>();
-  for (const { dashboard, title } of panels.filter(hasNoData)) listAt(panelTitles, dashboard).push(title);
+  for (const { dashboard, title } of panels.filter(hasNoData)) panelTitles.getOrInsert(dashboard, []).push(title);
   return { alerts: alerts.map(({ name }) => name), panels: Object.fromEntries(panelTitles) };
 }
 

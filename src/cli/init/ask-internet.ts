@@ -1,6 +1,5 @@
 import { withoutDefaultProject } from '../../checks/framework/lone-project.ts';
 import { describeError } from '../../engine/errors.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { describeUnmonitored, listInternetResults } from '../../model/probes/internet.ts';
 import type { Instance } from '../../protocols/lxd/api.ts';
 import { listInstances } from '../../protocols/lxd/instance-list.ts';
@@ -105,7 +104,7 @@ async function suggestInstances({ access, lxd }: Discovery, known: ReadonlySet<s
   const candidates = instances.filter(
     (instance) => instance.status === 'Running' && !instance.ephemeral && networkOf(instance),
   );
-  return [...groupBy(candidates.toSorted(mostSuitableFirst), networkOf).values()]
+  return [...Map.groupBy(candidates.toSorted(mostSuitableFirst), networkOf).values()]
     .filter((ofNetwork) => !ofNetwork.some((instance) => known.has(nameOf(instance))))
     .flatMap((ofNetwork) => ofNetwork.slice(0, 1).map((instance) => withoutDefaultProject(nameOf(instance))));
 }

@@ -1,5 +1,4 @@
 import { type Document, isAlias, isCollection, isMap, isSeq, parseDocument, type YAMLMap, type YAMLSeq } from 'yaml';
-import { groupBy } from '../../engine/list-at.ts';
 import type { Addition } from './additions.ts';
 import { type Discovery, lxdKeys, renderConfig, type Settings } from './render.ts';
 
@@ -61,7 +60,7 @@ export function addEntries(document: Document, path: readonly string[], entries:
 /** Restores the space before comments. The library would move a comment between two sources into the first. */
 export function renderEdited(document: Document, oldText: string): string {
   const commentLines = /(?<![^\n])\n? *#.*$/gm;
-  const oldLines = groupBy([...(oldText.match(commentLines) ?? [])], (line) => line.trim());
+  const oldLines = Map.groupBy([...(oldText.match(commentLines) ?? [])], (line) => line.trim());
   const unused = new Map([...oldLines].map(([comment, lines]) => [comment, [...lines]]));
   return document.toString({ lineWidth: 0 }).replace(commentLines, (line) => unused.get(line.trim())?.shift() ?? line);
 }

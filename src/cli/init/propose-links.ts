@@ -1,5 +1,4 @@
 import { BlockList, isIPv6 } from 'node:net';
-import { listAt } from '../../engine/list-at.ts';
 import type { NetworkState } from '../../protocols/lxd/network-api.ts';
 
 /** A member and its ports, bonds, VLANs and bridges. */
@@ -31,7 +30,7 @@ export function proposeLinks(evidence: LinkEvidence): readonly ProposedLink[] {
   for (const host of evidence.hosts)
     for (const [device, state] of host.devices) {
       const role = evidence.uplinks.includes(device) ? undefined : roleOf(device, state, host, evidence);
-      if (role !== undefined) listAt(rolesByDevice, device).push(role);
+      if (role !== undefined) rolesByDevice.getOrInsert(device, []).push(role);
     }
   const links = [
     ...evidence.uplinks.map((device) => ({ device, role: 'uplink' })),

@@ -1,6 +1,5 @@
 import { basename, dirname, join } from 'node:path';
 import { faults } from '../../checks/index.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import type { RuleFile } from '../../rules/rule.ts';
 import type { Change } from './check-alertmanager.ts';
 import { renamedAlerts, renamedRecordings } from './old-names.ts';
@@ -112,7 +111,7 @@ const isOperatorFile = (path: string): boolean => /-[\da-f]{8}(-[\da-f]{4}){3}-[
 
 /** Checks rules that `rackwatch rules` generated: a single file with all rules, or the Prometheus operator's files. */
 const checkGeneratedRules = (files: readonly LocatedFile[]): readonly Change[] =>
-  [...groupBy(files, ({ path = '' }) => path)].flatMap(([location, filesAtPath]) => {
+  [...Map.groupBy(files, ({ path = '' }) => path)].flatMap(([location, filesAtPath]) => {
     const missing = filesAtPath.flatMap((file) => file.missingRequired);
     if (missing.length === 0) return [];
     const reason = `older than this release; missing: ${formatNames(missing)}`;

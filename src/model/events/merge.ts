@@ -1,4 +1,3 @@
-import { groupBy } from '../../engine/list-at.ts';
 import { systemMessage } from '../../engine/plain-text.ts';
 import { DAY_MS } from '../../engine/units.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
@@ -30,7 +29,7 @@ export function mergeMessages(known: readonly SystemEvent[], messages: readonly 
   const isRecent = ({ atMs }: Pick<Message, 'atMs'>) => nowMs - atMs < MAX_EVENT_AGE_MS;
   const recent = messages.filter(isRecent).map((message) => ({ ...message, text: systemMessage(message.text) }));
   const added: Message[] = [];
-  for (const [key, repetitions] of groupBy(recent, keyOf)) {
+  for (const [key, repetitions] of Map.groupBy(recent, keyOf)) {
     const event = events.get(key);
     const newMessages = event ? messagesAfter(event, repetitions) : repetitions;
     const [first, last] = [newMessages[0], newMessages.at(-1)];
@@ -49,7 +48,7 @@ export function mergeMessages(known: readonly SystemEvent[], messages: readonly 
 /** The newest events of each group and level, the newest first. */
 function newest(events: readonly SystemEvent[], max: number, groupOf: (event: SystemEvent) => string) {
   const newestFirst = (a: SystemEvent, b: SystemEvent) => b.atMs - a.atMs;
-  const groups = groupBy(events, (event) => `${event.level} ${groupOf(event)}`);
+  const groups = Map.groupBy(events, (event) => `${event.level} ${groupOf(event)}`);
   return [...groups.values()].flatMap((group) => group.sort(newestFirst).slice(0, max)).sort(newestFirst);
 }
 

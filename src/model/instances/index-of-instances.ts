@@ -1,5 +1,4 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { groupBy, listAt } from '../../engine/list-at.ts';
 import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { completeList, knownList } from '../known-list.ts';
 import { oncePerView } from '../once-per-view.ts';
@@ -39,7 +38,7 @@ export const instancesByUuid = oncePerView((facts): ReadonlyMap<string, Instance
 /** Instances by their current member. */
 export const instancesByMember = oncePerView(
   (facts): ReadonlyMap<string, readonly InstanceFacts[]> =>
-    groupBy(knownInstances(facts) ?? [], ({ member }) => member),
+    Map.groupBy(knownInstances(facts) ?? [], ({ member }) => member),
 );
 
 /** Instances by `PROJECT/NAME`. */
@@ -52,7 +51,7 @@ export const instancesByAddress = oncePerView((facts): ReadonlyMap<string, reado
   const byAddress = new Map<string, InstanceFacts[]>();
   for (const instance of knownInstances(facts) ?? [])
     for (const { addresses } of instance.nics)
-      for (const address of addresses) listAt(byAddress, address).push(instance);
+      for (const address of addresses) byAddress.getOrInsert(address, []).push(instance);
   return byAddress;
 });
 

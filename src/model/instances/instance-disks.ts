@@ -1,5 +1,4 @@
 import { posix } from 'node:path';
-import { groupBy } from '../../engine/list-at.ts';
 import { type DiskFacts, type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { currentList, knownList } from '../known-list.ts';
 import { oncePerView } from '../once-per-view.ts';
@@ -18,7 +17,7 @@ export const instanceDisks = oncePerView((facts): readonly DiskFacts[] => {
     const name = instanceName(disk);
     return !withRoot.has(name) && (!disk.isUpperBound || instancesByName(facts).get(name)?.state === 'stopped');
   });
-  const readOnly = groupBy(knownList(facts, lxdFacts, 'readOnlyDisks') ?? [], ({ instance }) => instance);
+  const readOnly = Map.groupBy(knownList(facts, lxdFacts, 'readOnlyDisks') ?? [], ({ instance }) => instance);
   const isWritable = (disk: DiskFacts, matches: (attached: ReadOnlyDisk) => boolean) =>
     disk.isRoot || !readOnly.get(instanceName(disk))?.some(matches);
   return [

@@ -1,5 +1,4 @@
 import { completeFacts, type FactsView } from '../../engine/insight.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import type { Drive, DriveLabel } from '../hardware/drives/drives.ts';
 import { drivesByMember, drivesOfDaemon } from '../hardware/drives/drives.ts';
@@ -71,7 +70,7 @@ export function listMissingDrives(missing: readonly KnownThing[], facts?: FactsV
   const keyOf = (thing: KnownThing) =>
     `${thing.member || thing.target} ${normalSerial(recall(thing, 'serial') ?? thing.name)}`;
   return [
-    ...groupBy(
+    ...Map.groupBy(
       missing.filter(({ kind }) => kind === 'drive'),
       keyOf,
     ).values(),

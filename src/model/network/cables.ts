@@ -1,5 +1,4 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { listAt } from '../../engine/list-at.ts';
 import { type SwitchFacts, switchFacts } from '../../sources/switch/facts.ts';
 import { oncePerView } from '../once-per-view.ts';
 import { type CableEnd, createEndFinder } from './cables/ends.ts';
@@ -84,7 +83,7 @@ const isSameEnd = (a: CableEnd, b: CableEnd): boolean =>
 function createMiswiredPredicate(ports: readonly ConnectedPort[]): (port: ConnectedPort) => boolean {
   const bondsByBundle = new Map<string, string[]>();
   for (const { bundle, end } of ports)
-    if (bundle !== undefined && end.bond !== undefined) listAt(bondsByBundle, bundle).push(bondKey(end));
+    if (bundle !== undefined && end.bond !== undefined) bondsByBundle.getOrInsert(bundle, []).push(bondKey(end));
   const ownerByBundle = new Map([...bondsByBundle].map(([bundle, bonds]) => [bundle, findMajority(bonds)]));
   const isSplit = (bond: string) => [...ownerByBundle.values()].filter((owner) => owner === bond).length > 1;
   return ({ bundle = '', end }) => ownerByBundle.get(bundle) !== bondKey(end) || isSplit(bondKey(end));

@@ -1,5 +1,4 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { type InstanceFacts, lxdFacts, type NetworkFacts, type NicFacts } from '../../sources/lxd/facts.ts';
 import type { GatewayFacts } from '../../sources/ovn/facts.ts';
 import { ovnFacts, type PortFacts, type RouterFacts } from '../../sources/ovn/facts.ts';
@@ -29,7 +28,8 @@ export const knownInstancePorts = oncePerView((facts): readonly KnownPort[] => {
 
 /** Ports by network name in OVN. */
 export const portsByNetwork = oncePerView(
-  (facts): ReadonlyMap<string, readonly KnownPort[]> => groupBy(knownInstancePorts(facts), ({ network }) => network),
+  (facts): ReadonlyMap<string, readonly KnownPort[]> =>
+    Map.groupBy(knownInstancePorts(facts), ({ network }) => network),
 );
 
 /** Networks of LXD by `PROJECT/NAME`, such as `default/web`. */
@@ -82,10 +82,10 @@ export function unnamedNetworks(facts: FactsView, names: ReadonlyMap<string, Net
 
 /** Omits networks with the same addresses as another one, which is possible without a common uplink. */
 function matchByAddresses(routers: readonly RouterFacts[], networks: readonly NetworkFacts[]) {
-  const networksByKey = groupBy(networks, ({ ipv4, ipv6 }) =>
+  const networksByKey = Map.groupBy(networks, ({ ipv4, ipv6 }) =>
     addressKey([ipv4.nexthop, ipv6.nexthop], [ipv4.address, ipv6.address]),
   );
-  const routersByKey = groupBy(routers, ({ external, internal }) => addressKey(external, internal));
+  const routersByKey = Map.groupBy(routers, ({ external, internal }) => addressKey(external, internal));
   return [...routersByKey].flatMap(([key, [router, ...otherRouters]]) => {
     const [network, ...otherNetworks] = networksByKey.get(key) ?? [];
     const isUnique = otherRouters.length + otherNetworks.length === 0;

@@ -1,5 +1,4 @@
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
-import { listAt } from '../../engine/list-at.ts';
 import type {
   InstanceFacts,
   ListenerFacts,
@@ -47,7 +46,7 @@ const attachmentsByNetwork = oncePerView((facts): ReadonlyMap<string, readonly A
   for (const instance of knownInstances(facts) ?? [])
     for (const nic of instance.nics) {
       const network = networkOfNic(facts, instance, nic);
-      if (network) listAt(attachments, keyOf(network)).push({ instance, nic });
+      if (network) attachments.getOrInsert(keyOf(network), []).push({ instance, nic });
     }
   return attachments;
 });
@@ -67,7 +66,7 @@ function createInstanceLookup(attachments: readonly Attachment[] = []) {
       ...families.flatMap((family) => addressesOf(attachment, family)),
       ...(attachment.instance.innerAddresses ?? []),
     ])
-      listAt(byAddress, canonicalAddress(address)).push(attachment.instance);
+      byAddress.getOrInsert(canonicalAddress(address), []).push(attachment.instance);
   return (address: string): readonly InstanceFacts[] => [
     ...new Set(
       byAddress.get(address) ?? attachments.flatMap(({ instance, nic }) => (isRouted(nic, address) ? instance : [])),

@@ -1,5 +1,4 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { listAt } from '../../engine/list-at.ts';
 import { type LinkFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { currentList, knownList } from '../known-list.ts';
@@ -18,7 +17,7 @@ interface MeshLink {
 export const meshLinks = oncePerView((facts): readonly MeshLink[] => {
   const links = (knownList(facts, lxdFacts, 'links') ?? []).filter(({ role }) => role === 'mesh');
   const linksBySubnet = new Map<string, LinkFacts[]>();
-  for (const link of links) for (const subnet of subnetsOf(link)) listAt(linksBySubnet, subnet).push(link);
+  for (const link of links) for (const subnet of subnetsOf(link)) linksBySubnet.getOrInsert(subnet, []).push(link);
   return links.flatMap((link) => {
     const [peerMember] = subnetsOf(link).flatMap(
       (subnet) => findPeer(facts, link, linksBySubnet.get(subnet) ?? []) ?? [],

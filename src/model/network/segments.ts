@@ -1,5 +1,4 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { listAt } from '../../engine/list-at.ts';
 import { type InstanceFacts, lxdFacts, type NetworkFacts, type NicFacts } from '../../sources/lxd/facts.ts';
 import { isRunning } from '../cluster-view.ts';
 import { knownInstances } from '../instances/index-of-instances.ts';
@@ -79,7 +78,7 @@ export function listConflicts(facts: FactsView): readonly Conflict[] {
   const keyOf = ({ nic, segment }: Port, address: string) => `${address} ${segment} ${nic.vlan}`;
   for (const port of listPorts(facts))
     if (port.segment && port.instance.reportsAddresses)
-      for (const address of port.nic.addresses) listAt(holdersByKey, keyOf(port, address)).push(port);
+      for (const address of port.nic.addresses) holdersByKey.getOrInsert(keyOf(port, address), []).push(port);
   const hasUniqueAddress = (port: Port, family: string) =>
     port.nic.addresses.some(
       (address) => familyOf(address) === family && holdersByKey.get(keyOf(port, address))?.length === 1,
@@ -106,7 +105,8 @@ export function listUplinkConflicts(facts: FactsView): readonly UplinkConflict[]
   const networksByKey = new Map<string, NetworkFacts[]>();
   for (const network of networksByName(facts).values())
     for (const { nexthop } of network.uplink && !network.isIncomplete ? [network.ipv4, network.ipv6] : [])
-      if (nexthop) listAt(networksByKey, `${canonicalAddress(nexthop) ?? nexthop} ${network.uplink}`).push(network);
+      if (nexthop)
+        networksByKey.getOrInsert(`${canonicalAddress(nexthop) ?? nexthop} ${network.uplink}`, []).push(network);
   return [...networksByKey]
     .filter(([, networks]) => networks.length > 1)
     .map(([key, networks]) => ({ address: key.slice(0, key.indexOf(' ')), networks }));

@@ -1,5 +1,4 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import type { LinkFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts, type UplinkFacts, type VswitchFacts } from '../../sources/ovn/facts.ts';
 import { oncePerView } from '../once-per-view.ts';
@@ -64,9 +63,9 @@ function findInVswitch(facts: FactsView, member: string, uplinkName: string): Up
   return { physicalNetwork, bridge, ports };
 }
 
-const parentsByMember = oncePerView((facts) => groupBy(currentUplinks(facts), ({ member }) => member));
+const parentsByMember = oncePerView((facts) => Map.groupBy(currentUplinks(facts), ({ member }) => member));
 
-const linksByMember = oncePerView((facts) => groupBy(currentLinks(facts), ({ member }) => member));
+const linksByMember = oncePerView((facts) => Map.groupBy(currentLinks(facts), ({ member }) => member));
 
 const hasOneUplinkNetwork = oncePerView(
   (facts): boolean =>

@@ -1,6 +1,5 @@
 import { bracketIPv6 } from '../../engine/brackets.ts';
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { dnsFacts } from '../../sources/dns/facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { type ProbeResult, probesFacts } from '../../sources/probes/facts.ts';
@@ -43,7 +42,7 @@ export interface PlacedProbe extends ProbeResult {
 export const probeThing = (name: string): Thing => thingOf('probe', name);
 
 const publicationsByAddress = oncePerView((facts) =>
-  groupBy(listPublications(facts), ({ address }) => (address.includes('/') ? 'prefixes' : address)),
+  Map.groupBy(listPublications(facts), ({ address }) => (address.includes('/') ? 'prefixes' : address)),
 );
 
 /** The published address and the instances that a connection reaches. */
@@ -180,7 +179,7 @@ export function listUnprobed(input: ProbeInput): readonly Unprobed[] {
 export function probesNotVerified(facts: FactsView, hasSeen: HasSeen): readonly NotVerified[] {
   const unreached = listProbes({ facts, hasSeen }).filter(({ condition }) => condition === 'unreached');
   const describe = (probe: PlacedProbe) => `it is ${excuseOf(probe)}, and ${reasonOf(probe)}`;
-  return [...groupBy(unreached, describe)].map(([reason, [first, ...others]]) => ({
+  return [...Map.groupBy(unreached, describe)].map(([reason, [first, ...others]]) => ({
     source: probesFacts.source,
     subject: `the service at ${first?.name}${others.length > 0 ? `, and ${others.length} more` : ''}`,
     reason,

@@ -1,6 +1,5 @@
 import { BlockList, isIP } from 'node:net';
 import type { FactsView } from '../../engine/insight.ts';
-import { listAt } from '../../engine/list-at.ts';
 import { type InstanceFacts, lxdFacts, type PortRange } from '../../sources/lxd/facts.ts';
 import { isRunning } from '../cluster-view.ts';
 import { knownInstances, lacksDevices } from '../instances/index-of-instances.ts';
@@ -106,7 +105,7 @@ function instancesByRoute(facts: FactsView): ReadonlyMap<string, readonly Instan
   for (const instance of knownInstances(facts) ?? [])
     for (const { externalRoutes } of instance.nics)
       for (const prefix of externalRoutes.flatMap((route) => parsePrefix(route) ?? []))
-        listAt(byRoute, prefix.text).push(instance);
+        byRoute.getOrInsert(prefix.text, []).push(instance);
   return byRoute;
 }
 

@@ -1,6 +1,5 @@
 import { bracketIPv6 } from '../../engine/brackets.ts';
 import type { FactsView } from '../../engine/insight.ts';
-import { groupBy, listAt } from '../../engine/list-at.ts';
 import { type InstanceFacts, lxdFacts, type NetworkFacts, type PortRange } from '../../sources/lxd/facts.ts';
 import {
   MAX_PROBES,
@@ -71,14 +70,14 @@ const firstPorts = (ranges: readonly PortRange[]): readonly number[] =>
 const servedPorts = oncePerView((facts) => {
   const served = new Map<InstanceFacts, number[]>();
   for (const { instances, ports } of listPublications(facts).flatMap(({ mappings }) => mappings))
-    for (const instance of instances) listAt(served, instance).push(...firstPorts(ports?.target ?? []));
+    for (const instance of instances) served.getOrInsert(instance, []).push(...firstPorts(ports?.target ?? []));
   return served;
 });
 
 /** The last results by owner. Includes the stored ports, because there are no results yet after a restart. */
 const lastResults = oncePerView((facts) => {
   const stored = knownList(facts, probesFacts, 'answeredPorts')?.map((port) => ({ ...port, hasAnswered: true }));
-  return groupBy([...(knownList(facts, probesFacts, 'results') ?? []), ...(stored ?? [])], ({ owner }) => owner);
+  return Map.groupBy([...(knownList(facts, probesFacts, 'results') ?? []), ...(stored ?? [])], ({ owner }) => owner);
 });
 
 /**
@@ -183,7 +182,9 @@ export const listCandidates = oncePerView((facts): readonly Candidate[] => {
       rank,
     }));
   });
-  const unique = [...groupBy(ranked, ({ candidate }) => candidate.name).values()].flatMap((same) => same.slice(0, 1));
+  const unique = [...Map.groupBy(ranked, ({ candidate }) => candidate.name).values()].flatMap((same) =>
+    same.slice(0, 1),
+  );
   let count = 0;
   return unique
     .toSorted((a, b) => a.rank - b.rank)

@@ -1,5 +1,4 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { groupBy, listAt } from '../../engine/list-at.ts';
 import { type InstanceFacts, lxdFacts, type NetworkFacts } from '../../sources/lxd/facts.ts';
 import { instanceName, knownInstances, knowsAllDevices } from '../instances/index-of-instances.ts';
 import { knownList } from '../known-list.ts';
@@ -73,7 +72,7 @@ export function planRoutes(facts: FactsView, { expect, ignore, origins }: PlanOp
         ? announcement
         : { prefix, nexthop, origin, isRequired: undefined };
     });
-  const groups = groupBy(announcements, ({ prefix }) => prefix.text);
+  const groups = Map.groupBy(announcements, ({ prefix }) => prefix.text);
   const destinations = [...groups.values()].map(toDestination);
   const isInReservedRange =
     knowsAllDevices(facts) && knowsNetworks(facts) ? coveredBy(reservedPrefixesOf(networks)) : () => false;
@@ -126,7 +125,7 @@ export const routesOfInstances = oncePerView((facts) => {
   );
 });
 
-const routesByInstance = oncePerView((facts) => groupBy(routesOfInstances(facts), instanceName));
+const routesByInstance = oncePerView((facts) => Map.groupBy(routesOfInstances(facts), instanceName));
 
 /** The next hops through which the routers should reach an external route of the instance. */
 export const nexthopsOfInstance = (facts: FactsView, instance: InstanceFacts, prefix: string): readonly string[] =>
@@ -140,7 +139,8 @@ export const instancesByPrefix = oncePerView((facts): ReadonlyMap<string, readon
   const byPrefix = new Map<string, InstanceFacts[]>();
   for (const [index, instance] of (knownInstances(facts) ?? []).entries()) {
     const announced = (announcements[index] ?? []).filter(({ isRequired }) => isRequired !== false);
-    for (const prefix of new Set(announced.map((route) => route.prefix.text))) listAt(byPrefix, prefix).push(instance);
+    for (const prefix of new Set(announced.map((route) => route.prefix.text)))
+      byPrefix.getOrInsert(prefix, []).push(instance);
   }
   return byPrefix;
 });
@@ -151,7 +151,7 @@ export const announcersByPrefix = oncePerView((facts): ReadonlyMap<string, reado
   for (const { forwards = [] } of knownList(facts, lxdFacts, 'networks') ?? [])
     for (const { address, member } of forwards) {
       const prefix = parsePrefix(address);
-      if (prefix && member !== undefined) listAt(byPrefix, prefix.text).push(member);
+      if (prefix && member !== undefined) byPrefix.getOrInsert(prefix.text, []).push(member);
     }
   return byPrefix;
 });

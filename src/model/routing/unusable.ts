@@ -1,5 +1,4 @@
 import type { FactsView, TargetFacts } from '../../engine/insight.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { type FrrFacts, frrFacts, isProvider } from '../../sources/frr/facts.ts';
 import { oncePerView } from '../once-per-view.ts';
 import { type Thing, thingOf } from '../things.ts';
@@ -44,7 +43,7 @@ const thingOfReason = (nexthop: string, isDampened: boolean): Thing =>
 /** By prefix. */
 export const unusableRoutes = oncePerView((facts): ReadonlyMap<string, readonly UnusableRoute[]> => {
   const routers = facts.of(frrFacts).filter(({ up }) => up);
-  return groupBy(routers.flatMap(listOfRouter), ({ prefix }) => prefix);
+  return Map.groupBy(routers.flatMap(listOfRouter), ({ prefix }) => prefix);
 });
 
 /**

@@ -1,5 +1,4 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { merge } from '../../engine/merge.ts';
 import { type FrrVirtualRouter, frrFacts } from '../../sources/frr/facts.ts';
 import { oncePerView } from '../once-per-view.ts';
@@ -72,7 +71,7 @@ export const virtualAddresses = oncePerView((facts): readonly VirtualAddress[] =
       return merge(instance, { subnets, address });
     }),
   );
-  const byAddress = groupBy(addressInstances, ({ address, virtual: { afi, vrid } }) => `${vrid} ${afi} ${address}`);
+  const byAddress = Map.groupBy(addressInstances, ({ address, virtual: { afi, vrid } }) => `${vrid} ${afi} ${address}`);
   return [...byAddress.values()]
     .flatMap(toAddresses)
     .filter(({ holders }) => !holders.every(({ shutdown }) => shutdown));
@@ -112,7 +111,7 @@ function toAddresses(holders: readonly AddressInstance[]): VirtualAddress[] {
   if (isOneLan(holders)) return [toAddress(holders)];
   const lans = groupByLan(holders);
   const withoutSubnets = holders.filter(({ subnets }) => subnets.length === 0);
-  const byInterface = groupBy(withoutSubnets, ({ virtual }) => virtual.interface);
+  const byInterface = Map.groupBy(withoutSubnets, ({ virtual }) => virtual.interface);
   return [
     ...lans.map((lan) => toAddress(lan, lan[0]?.subnets[0])),
     ...[...byInterface].map(([device, interfaceHolders]) => toAddress(interfaceHolders, device)),

@@ -1,7 +1,6 @@
 import type { Service } from '../../config/services.ts';
 import { bracketIPv6 } from '../../engine/brackets.ts';
 import type { FactsView } from '../../engine/insight.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { type BackendServer, haproxyFacts } from '../../sources/haproxy/facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { homeMemberOf, instanceName, instancesByAddress, instancesByName } from '../instances/index-of-instances.ts';
@@ -50,7 +49,7 @@ function groupBackends(facts: FactsView): ReadonlyMap<string, readonly Group[]> 
   for (const { facts: balancer } of facts.of(haproxyFacts)) {
     const { formerServers = [], servers: allServers = formerServers, service } = balancer;
     if (!service) continue;
-    for (const [proxy, servers] of groupBy(allServers, ({ backend }) => backend)) {
+    for (const [proxy, servers] of Map.groupBy(allServers, ({ backend }) => backend)) {
       const name = service.project === '' ? proxy : `${service.project}/${proxy}`;
       groupsByName.set(name, mergeGroups(groupsByName.get(name) ?? [], { balancers: [service], servers }));
     }
@@ -110,7 +109,7 @@ const isLocal = (address: string): boolean => /^(127\.|::1$|unix$|abns$)/.test(a
 function groupServers(servers: readonly BackendServer[]): ReadonlyMap<string, readonly BackendServer[]> {
   const remoteServers = servers.filter(({ address }) => address !== '' && !isLocal(address));
   const isReordered = hasConflicts(remoteServers, nameOf, addressOf) && hasConflicts(remoteServers, addressOf, nameOf);
-  return groupBy(servers, (server) => (isReordered && remoteServers.includes(server) ? addressOf : nameOf)(server));
+  return Map.groupBy(servers, (server) => (isReordered && remoteServers.includes(server) ? addressOf : nameOf)(server));
 }
 
 const nameOf = ({ name }: BackendServer): string => name;
@@ -122,7 +121,7 @@ const hasConflicts = (
   servers: readonly BackendServer[],
   keyOf: (server: BackendServer) => string,
   propertyOf: (server: BackendServer) => string,
-): boolean => [...groupBy(servers, keyOf).values()].some((group) => new Set(group.map(propertyOf)).size > 1);
+): boolean => [...Map.groupBy(servers, keyOf).values()].some((group) => new Set(group.map(propertyOf)).size > 1);
 
 /** Combines the states of one server on several load balancers, and finds its instance. */
 function combine(facts: FactsView, project: string, states: readonly BackendServer[]): Omit<CombinedServer, 'name'> {

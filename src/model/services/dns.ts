@@ -1,5 +1,4 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { groupBy, listAt } from '../../engine/list-at.ts';
 import { type DnsFacts, dnsFacts, newerBy, type ServerFacts, type ZoneSerial } from '../../sources/dns/facts.ts';
 import { isExcused } from '../network/bridge-dns.ts';
 import { oncePerView } from '../once-per-view.ts';
@@ -35,7 +34,7 @@ export const servedSerials = oncePerView((facts): readonly ServedSerial[] => {
     .flatMap(({ serials = [], server }) =>
       [...serials].map(([zone, serial]): RawSerial => ({ ...serial, server, zone })),
     );
-  const byZone = groupBy(allSerials, ({ server, zone }) => `${server.group} ${zone}`);
+  const byZone = Map.groupBy(allSerials, ({ server, zone }) => `${server.group} ${zone}`);
   return [...byZone.values()].flatMap((serials) =>
     areComparable(serials) ? serials.map((serial) => compareSerial(serial, serials)) : [],
   );
@@ -75,7 +74,7 @@ export const signedZones = oncePerView((facts): readonly SignedZone[] => {
   );
   const parentRecords = new Map<string, string[]>();
   for (const { records, server, zone } of delegations)
-    if (server.role === 'resolver') listAt(parentRecords, zone).push(...records);
+    if (server.role === 'resolver') parentRecords.getOrInsert(zone, []).push(...records);
   return delegations
     .filter(({ records, server }) => server.role !== 'resolver' && records.length > 0)
     .flatMap(({ records, server, zone }) => {

@@ -1,5 +1,4 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { haproxyFacts } from '../../sources/haproxy/facts.ts';
 import type { ServedCertificate } from '../../sources/probes/facts.ts';
 import { probesFacts } from '../../sources/probes/facts.ts';
@@ -41,7 +40,7 @@ const listUses = (facts: FactsView): readonly Use[] => [
 
 /** Each certificate that clients get, once, in the order of expiry. */
 export const listServedCertificates = oncePerView((facts): readonly CertificateInUse[] =>
-  [...groupBy(listUses(facts), ({ certificate }) => certificate.fingerprint).values()]
+  [...Map.groupBy(listUses(facts), ({ certificate }) => certificate.fingerprint).values()]
     .map((uses) => {
       const { certificate } = uses[0] as Use;
       return {

@@ -1,5 +1,4 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { type DiskFacts, driverOf, type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { instanceName, instancesByName } from '../instances/index-of-instances.ts';
 import { instanceDisks } from '../instances/instance-disks.ts';
@@ -27,8 +26,8 @@ export const listVolumes = oncePerView((facts): readonly Volume[] =>
   [...rootDisks(facts), ...customVolumes(facts)].sort((a, b) => b.usedBytes - a.usedBytes || (a.id < b.id ? -1 : 1)),
 );
 
-const devicesByInstance = oncePerView((facts) => groupBy(currentList(facts, lxdFacts, 'disks'), instanceName));
-const mountsByInstance = oncePerView((facts) => groupBy(currentList(facts, lxdFacts, 'filesystems'), instanceName));
+const devicesByInstance = oncePerView((facts) => Map.groupBy(currentList(facts, lxdFacts, 'disks'), instanceName));
+const mountsByInstance = oncePerView((facts) => Map.groupBy(currentList(facts, lxdFacts, 'filesystems'), instanceName));
 
 /** Without a quota, the size of a ZFS dataset is its usage plus the free space of the pool. */
 const quotaOrSize = (disk: DiskFacts, device: DiskFacts | undefined) =>

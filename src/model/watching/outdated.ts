@@ -1,7 +1,6 @@
 import type { ClusterValues } from '../../config/cluster-values.ts';
 import { reportedServerIn } from '../../engine/errors.ts';
 import type { FactsView } from '../../engine/insight.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import type { TargetView } from '../../engine/target.ts';
 import { thingId } from '../things.ts';
 import { type AddressOwners, findOutdatedAddresses } from './outdated/addresses.ts';
@@ -26,7 +25,7 @@ export function findOutdatedSettings(
     ...findOutdatedAddresses(facts, values, owners),
   ];
   // One list can have both an old name and an old address.
-  const byKey = groupBy(found, ({ key }) => key);
+  const byKey = Map.groupBy(found, ({ key }) => key);
   return Array.from(byKey, ([key, ofKey]) => ({
     key,
     changes: ofKey.flatMap(({ changes }) => changes),

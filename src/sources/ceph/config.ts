@@ -3,7 +3,6 @@ import { duration } from '../../config/duration.ts';
 import { checkAccess, identityKeys, passwordKeys, serverTrustKeys } from '../../config/http-access.ts';
 import { webUrl } from '../../config/web-url.ts';
 import { SourceError } from '../../engine/errors.ts';
-import { listAt } from '../../engine/list-at.ts';
 import type { TargetSettings } from '../../engine/source.ts';
 import {
   formatAddress,
@@ -162,7 +161,7 @@ export function loadMonitors({ monitors, conf }: CephConfig): readonly Monitor[]
 /** Without brackets or quotes, `v2:10.0.0.11:3300,v1:10.0.0.11:6789` is parsed as two entries for one monitor. */
 function mergeByLabel(monitors: readonly Monitor[]): readonly Monitor[] {
   const byLabel = new Map<string, MonitorAddress[]>();
-  for (const { addresses, label } of monitors) listAt(byLabel, label).push(...addresses);
+  for (const { addresses, label } of monitors) byLabel.getOrInsert(label, []).push(...addresses);
   return [...byLabel].map(([label, addresses]) => ({ label, addresses }));
 }
 

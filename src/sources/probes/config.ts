@@ -4,7 +4,6 @@ import * as z from 'zod';
 import { checkAccess, passwordKeys, serverNameKey, serverTrustKeys, tokenKeys } from '../../config/http-access.ts';
 import { lxdAccessSchema } from '../../config/instance-rules.ts';
 import { secretFile } from '../../config/secret.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { plainText } from '../../engine/plain-text.ts';
 import { normalizeHost } from '../../protocols/address.ts';
 import { describeInvalidUrl, WebUrl } from '../../protocols/http/web-url.ts';
@@ -135,7 +134,7 @@ function explainUnused(key: string): string {
 
 /** By `PROJECT/NAME`. */
 export function listUrlsByInstance(configs: readonly ProbeConfig[]): ReadonlyMap<string, readonly string[]> {
-  const byInstance = groupBy(
+  const byInstance = Map.groupBy(
     configs.filter(({ from }) => from),
     ({ from = '' }) => from,
   );

@@ -1,5 +1,4 @@
 import { type DatedFinding, findingKey } from '../../checks/framework/finding.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { inWordsOf } from '../../report/words.ts';
 import { type Acceptance, isFaultOf } from '../../verdict/silences/acceptances/acceptance.ts';
 import { type Page, usePage } from '../context.ts';
@@ -15,7 +14,7 @@ interface Row {
 }
 
 function listRows({ findings, verdict }: Page): readonly Row[] {
-  const byThing = groupBy(findings, ({ thing }) => thing);
+  const byThing = Map.groupBy(findings, ({ thing }) => thing);
   return (verdict.acceptances ?? []).map((acceptance) => ({
     acceptance,
     finding: byThing.get(acceptance.thing)?.find((one) => isFaultOf(acceptance, one)),

@@ -1,6 +1,5 @@
 import type { DatedFinding } from '../../checks/framework/finding.ts';
 import { affectsState, findingKey, titleOf } from '../../checks/framework/finding.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { formatDuration } from '../../usage/format.ts';
 import { lookOf } from '../../verdict/incidents/states/looks.ts';
 import { adviceOf, needsAction } from '../../verdict/text/advice.ts';
@@ -108,7 +107,7 @@ function withoutRepetitions(findings: readonly DatedFinding[]): readonly DatedFi
   const worst = findings
     .filter(({ check }) => !(isAllSilent && check === 'MemberSilent'))
     .filter(({ supersededBy: check, thing }) => !check || !shown.has(findingKey({ check, thing })));
-  return [...groupBy(worst, ({ text, thing }) => `${thing} ${text}`).values()].flatMap((same) => same.slice(0, 1));
+  return [...Map.groupBy(worst, ({ text, thing }) => `${thing} ${text}`).values()].flatMap((same) => same.slice(0, 1));
 }
 
 const MAX_ROWS = 8;
@@ -165,7 +164,7 @@ const MAX_NAMES = 24;
 /** The effects of an incident. The same fault of several things takes one row. */
 export function Effects({ findings }: { readonly findings: readonly DatedFinding[] }) {
   const { facts } = usePage();
-  const groups = groupBy(withoutRepetitions(findings), ({ check, key, plural, state }) =>
+  const groups = Map.groupBy(withoutRepetitions(findings), ({ check, key, plural, state }) =>
     plural === undefined ? key : `${check} ${state} ${plural}`,
   );
   const link = (finding: DatedFinding, text: string) => <Link to={urlOfThing(facts, finding)}>{text}</Link>;

@@ -1,7 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import type { DatedFinding } from '../../checks/framework/finding.ts';
 import { capitalized, enumerate, plural } from '../../checks/framework/finding.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { nameWithBay } from '../../model/hardware/drives/drives.ts';
 import { drivesNotVerified } from '../../model/hardware/drives/health.ts';
 import { copiesWithout } from '../../model/redundancy/services/pools.ts';
@@ -140,7 +139,7 @@ export const disks: View = (page) => {
   const rows = driveRows(page);
   const matching = rows.filter((row) => containsAll(textOfDrive(row), searchWords(page)));
   const bays = [
-    ...groupBy(
+    ...Map.groupBy(
       rows.filter(({ bay }) => bay),
       ({ member }) => member,
     ),

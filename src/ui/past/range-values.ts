@@ -1,6 +1,5 @@
 import { meanOf } from '../../archive/means.ts';
 import { NO_SERVER } from '../../archive/server-sums.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { instanceName, instancesByName } from '../../model/instances/index-of-instances.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
@@ -47,8 +46,8 @@ export function readSum(page: Page, measure: Measure, server: string | undefined
   const range = rangeOf(page);
   const { steps } = ranges[range];
   const placement = instancesById(page);
-  const idsByServer = groupBy(usage.ids(measure), (id) => placement.get(id)?.member ?? NO_SERVER);
-  const hosted = hostedByPage.get(page) ?? groupBy(placement.values(), ({ member }) => member);
+  const idsByServer = Map.groupBy(usage.ids(measure), (id) => placement.get(id)?.member ?? NO_SERVER);
+  const hosted = hostedByPage.get(page) ?? Map.groupBy(placement.values(), ({ member }) => member);
   hostedByPage.set(page, hosted);
   const parts = (server === undefined ? [...hosted.keys(), NO_SERVER] : [server]).map((name) => {
     const ids = idsByServer.get(name) ?? [];

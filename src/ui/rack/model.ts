@@ -1,5 +1,4 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { listAt } from '../../engine/list-at.ts';
 import { viewCluster } from '../../model/cluster-view.ts';
 import { type HostMemory, hostMemories } from '../../model/members/host-memory.ts';
 import { hostsByMember, powerByMember } from '../../model/members/index-of-members.ts';
@@ -37,7 +36,7 @@ export function buildRack(
   const members = (viewCluster(facts).members ?? []).map(({ name }) => name);
   const names = [...new Set([...members, ...hardware.keys(), ...placed.map(({ member }) => member)])].filter(Boolean);
   const byMember = new Map<string, Item[]>();
-  for (const { member, item } of placed) listAt(byMember, member).push(withState(states, item));
+  for (const { member, item } of placed) byMember.getOrInsert(member, []).push(withState(states, item));
   return {
     servers: names.toSorted().map((name) => ({
       ...describeServer(name, facts, states),

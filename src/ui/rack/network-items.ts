@@ -1,5 +1,4 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { listAt } from '../../engine/list-at.ts';
 import { networkTitle } from '../../model/network/index-of-networks.ts';
 import { createMemberLookup, type ServerMembers } from '../../model/redundancy/survival/server-members.ts';
 import { thingOf } from '../../model/things.ts';
@@ -73,7 +72,7 @@ const gatewayItem = ({ active, network }: GatewayFacts, title: string): PlacedIt
 /** One item for all tunnels of a member. Tunnels without BFD have no state and are left out. */
 function tunnelItems(tunnels: readonly TunnelFacts[]): PlacedItem[] {
   const byMember = new Map<string, TunnelFacts[]>();
-  for (const tunnel of tunnels) if (tunnel.up !== undefined) listAt(byMember, tunnel.member).push(tunnel);
+  for (const tunnel of tunnels) if (tunnel.up !== undefined) byMember.getOrInsert(tunnel.member, []).push(tunnel);
   return [...byMember].map(([member, memberTunnels]) => {
     const unreachable = memberTunnels.filter(({ up }) => !up).map(({ peer }) => peer);
     const upOfTotal = `${memberTunnels.length - unreachable.length}/${memberTunnels.length}`;

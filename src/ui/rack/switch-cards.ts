@@ -1,5 +1,4 @@
 import type { FactsView } from '../../engine/insight.ts';
-import { listAt } from '../../engine/list-at.ts';
 import { type Cable, findCables } from '../../model/network/cables.ts';
 import { thingOf } from '../../model/things.ts';
 import { portThing, switchComponentThing } from '../../model/things-of-facts.ts';
@@ -63,7 +62,7 @@ function portRows(
   for (const port of ports) {
     const member = cables.get(port.ifName)?.member;
     if (port.isUp || member !== undefined || port.role !== undefined)
-      listAt(itemsByTitle, member === undefined ? 'other ports' : `to ${member}`).push(toItem(port));
+      itemsByTitle.getOrInsert(member === undefined ? 'other ports' : `to ${member}`, []).push(toItem(port));
   }
   return [...itemsByTitle].map(([title, items]) => ({ title, items }));
 }

@@ -1,4 +1,3 @@
-import { groupBy, listAt } from '../../engine/list-at.ts';
 import { instanceName } from '../../model/instances/index-of-instances.ts';
 import { listUnprobed } from '../../model/probes/probes.ts';
 import { mappingsOf } from '../../model/probes/published.ts';
@@ -23,16 +22,18 @@ function listOffered(page: Page): ReadonlyMap<string, readonly Offered[]> {
   const offered = new Map<string, Offered[]>();
   for (const { name, probe, status, url } of probeRows(page))
     for (const instance of probe?.instances ?? [])
-      listAt(offered, instanceName(instance)).push({ label: probe?.owner ? `port ${probe.port}` : name, url, status });
+      offered
+        .getOrInsert(instanceName(instance), [])
+        .push({ label: probe?.owner ? `port ${probe.port}` : name, url, status });
   for (const { name, publication, target } of listUnprobed(page.result.input))
     for (const instance of mappingsOf(publication, target?.port ?? 0).flatMap(({ instances }) => instances))
-      listAt(offered, instanceName(instance)).push({
+      offered.getOrInsert(instanceName(instance), []).push({
         label: target ? `port ${target.port}` : name,
         url: 'probes#unprobed',
         status: { look: 'unknown', word: 'has no probe' },
       });
   for (const { kind, service, status } of [...programRows(page), ...dnsRows(page)])
-    listAt(offered, instanceName(service)).push({
+    offered.getOrInsert(instanceName(service), []).push({
       label: kind,
       url: withQuery('services', { q: service.name }),
       status,
@@ -49,7 +50,7 @@ export function offeredColumn(page: Page): Column<InstanceRow> {
       (a, b) => rankOfLook(a.status.look) - rankOfLook(b.status.look),
     );
     // A port can have a probe for each address.
-    const services = [...groupBy(worstFirst, ({ label }) => label).values()].flatMap((same) => same.slice(0, 1));
+    const services = [...Map.groupBy(worstFirst, ({ label }) => label).values()].flatMap((same) => same.slice(0, 1));
     const links = services.slice(0, MAX_SERVICES).map(({ label, status, url }) => (
       <Link to={url} title={status.word}>
         <State look={status.look}>{label}</State>

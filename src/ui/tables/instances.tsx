@@ -1,4 +1,3 @@
-import { groupBy } from '../../engine/list-at.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { instanceName } from '../../model/instances/index-of-instances.ts';
 import { usableMemory } from '../../model/instances/machines.ts';
@@ -51,7 +50,7 @@ export const listInstances = ({ facts, records }: Page): readonly InstanceFacts[
 export function instanceRows(page: Page, isWanted: (instance: InstanceFacts) => boolean): readonly InstanceRow[] {
   const rows = listInstances(page).filter(isWanted).sort(byName).map(toInstanceRow);
   if (!page.states.hasFaults) return rows;
-  const groups = groupBy(rows, ({ instance }) => isFine(page.states.of(instanceThing(instance))));
+  const groups = Map.groupBy(rows, ({ instance }) => isFine(page.states.of(instanceThing(instance))));
   return [...(groups.get(false) ?? []), ...(groups.get(true) ?? [])];
 }
 

@@ -1,5 +1,4 @@
 import { fanOrSensorThing } from '../../checks/hardware/servers.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import type { SwitchFacts } from '../../sources/switch/facts.ts';
 import { formatCount } from '../../usage/format.ts';
@@ -44,7 +43,7 @@ export function snapshotOf({ app }: Page, source = '', target = ''): Texts {
 export function serverSensorRows(page: Page, member: string): readonly SensorRow[] {
   const bmc = bmcOf(page, member);
   const snapshot = snapshotOf(page, 'bmc', bmc?.target);
-  const thresholds = groupBy(
+  const thresholds = Map.groupBy(
     listSamples(snapshot, 'bmc_sensor_threshold', ['sensor', 'number', 'threshold']),
     ({ labels }) => `${labels.number} ${labels.sensor}`,
   );

@@ -1,6 +1,5 @@
 import { plural } from '../../checks/framework/finding.ts';
 import type { FactsView } from '../../engine/insight.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { isRunning, viewCluster } from '../../model/cluster-view.ts';
 import { listRebootNeeds } from '../../model/instances/upkeep.ts';
 import { knownList } from '../../model/known-list.ts';
@@ -81,7 +80,10 @@ type Counts = ReadonlyMap<string, readonly [number, number]>;
 
 const countBy = <T extends { readonly member: string }>(all: readonly T[], works: (one: T) => boolean): Counts =>
   new Map(
-    [...groupBy(all, ({ member }) => member)].map(([member, own]) => [member, [own.filter(works).length, own.length]]),
+    [...Map.groupBy(all, ({ member }) => member)].map(([member, own]) => [
+      member,
+      [own.filter(works).length, own.length],
+    ]),
   );
 
 const osdCounts = oncePerView((facts) => countBy(knownList(facts, cephFacts, 'osds') ?? [], isOsdUp));

@@ -1,4 +1,3 @@
-import { groupBy } from '../../engine/list-at.ts';
 import { knownList } from '../../model/known-list.ts';
 import { toleratedFailures } from '../../model/redundancy/services/rows.ts';
 import { isOsdUp } from '../../model/storage/ceph-layout.ts';
@@ -38,7 +37,7 @@ export interface PoolRow {
 
 export function poolRows(page: Page): readonly PoolRow[] {
   const { facts, states, usage } = page;
-  const idsByPool = groupBy(usage.ids('poolUsed'), (id) => id.split('/')[0]);
+  const idsByPool = Map.groupBy(usage.ids('poolUsed'), (id) => id.split('/')[0]);
   return (knownList(facts, lxdFacts, 'pools') ?? []).map((pool) => {
     const ids = idsByPool.get(pool.name) ?? [];
     const sizes = ids.map((id) => ({ used: usage.now('poolUsed', id), size: usage.now('poolSize', id) }));

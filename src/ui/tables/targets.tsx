@@ -1,5 +1,4 @@
 import { plural } from '../../checks/framework/finding.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { countSeries, isUnexpected } from '../../engine/snapshot.ts';
 import type { TargetView } from '../../engine/target.ts';
 import { titleOnSingleServer } from '../../model/members/cluster-size.ts';
@@ -22,12 +21,14 @@ function statusOf({ isOutdated, lastCycle, up }: TargetView): Status {
 /** Groups the failed collectors by error, and names none if one error has made the whole target fail. */
 function listFailures({ lastCycle, up }: TargetView) {
   const failed = (lastCycle?.outcomes ?? []).filter(({ failure }) => isUnexpected(failure));
-  return [...groupBy(failed, ({ failure }) => `${failure?.message} (${failure?.code})`)].map(([reason, outcomes]) => (
-    <p>
-      {(up || outcomes.length < failed.length) && <b>{outcomes.map(({ collector }) => collector).join(', ')} </b>}
-      {reason}
-    </p>
-  ));
+  return [...Map.groupBy(failed, ({ failure }) => `${failure?.message} (${failure?.code})`)].map(
+    ([reason, outcomes]) => (
+      <p>
+        {(up || outcomes.length < failed.length) && <b>{outcomes.map(({ collector }) => collector).join(', ')} </b>}
+        {reason}
+      </p>
+    ),
+  );
 }
 
 const TargetName = ({ source, target }: Pick<TargetView, 'source' | 'target'>) => (

@@ -3,7 +3,6 @@ import type { CheckInput } from '../../checks/framework/check.ts';
 import type { FaultDefinition } from '../../checks/framework/definition.ts';
 import { type DatedFinding, type Labels, labelSetsOf, mutedUntilOf } from '../../checks/framework/finding.ts';
 import { faults } from '../../checks/index.ts';
-import { groupBy } from '../../engine/list-at.ts';
 
 /** A series of an alert with all its labels, and the findings for which it fires. */
 export interface FindingSeries extends Pick<AlertSeries, 'labels' | 'findings'> {
@@ -32,7 +31,7 @@ export function selectSeries(all: readonly DatedFinding[], input: CheckInput): M
   const series = new Map<string, FindingSeries & { readonly findings: DatedFinding[] }>();
   const findings = all.filter(isFault);
   if (findings.length === 0) return series;
-  const byCheck = groupBy(findings, ({ check }) => check);
+  const byCheck = Map.groupBy(findings, ({ check }) => check);
   for (const fault of faults.filter((candidate) => hasFindings(candidate) && !input.limits.isOff(candidate.name))) {
     const selected = fault.alert.firesFor?.(findings, input) ?? byCheck.get(fault.name) ?? [];
     for (const finding of selected.filter((candidate) => mutedUntilOf(candidate) === undefined))

@@ -1,6 +1,5 @@
 import type { DatedFinding, Finding } from '../../checks/framework/finding.ts';
 import { affectsState, findingKey, isAbsence, isWorse, lacksCollector } from '../../checks/framework/finding.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { merge } from '../../engine/merge.ts';
 import { timing } from '../../model/timing.ts';
 
@@ -75,8 +74,8 @@ export function withEarliestStarts(
     !finding.cause && !finding.isUnconfirmed && !finding.awaitsFirstRead && affectsState(finding);
   const causes = new Map(findings.map(({ cause, key }) => [key, cause && findingKey(cause)]));
   const earlierRoots = previous.filter(isSettled);
-  const effects = groupBy(earlierRoots, ({ key }) => causes.get(key));
-  const absences = groupBy(earlierRoots.filter(isAbsence), ({ thing }) => thing);
+  const effects = Map.groupBy(earlierRoots, ({ key }) => causes.get(key));
+  const absences = Map.groupBy(earlierRoots.filter(isAbsence), ({ thing }) => thing);
   return findings.map((finding) => {
     // A failed read is only the reason why an older fault is unknown.
     if (!isSettled(finding) || finding.state === 'unknown' || finding.wait) return finding;

@@ -1,6 +1,5 @@
 import type { Period } from '../../archive/calendar.ts';
 import { keyOfSubject, type Subject } from '../../archive/uptime.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import type { Interval, Observed } from './intervals.ts';
 
 /** The worst first. */
@@ -48,7 +47,7 @@ export function addAffected(
   ofSubject: readonly Observed[],
 ): readonly Affected[] {
   if (!earlier.some(({ lasts }) => lasts) && ofSubject.length === 0) return earlier;
-  const all: Map<string, readonly Loss[]> = groupBy(toLosses(earlier), keyOfSubject);
+  const all: Map<string, readonly Loss[]> = Map.groupBy(toLosses(earlier), keyOfSubject);
   const add = ({ condition, kind, name }: Observed, durationMs: number) => {
     if (condition === 'up' || condition === 'stopped') return;
     const loss: Loss = { kind, name, condition, fromMs: toMs - durationMs, toMs, durationMs, lasts: true };
@@ -63,8 +62,8 @@ export function addAffected(
 
 /** For two incidents that turn out to be one. A subject of both keeps the losses that are worse, or have begun first. */
 export function joinAffected(a: readonly Affected[] = [], b: readonly Affected[] = []): readonly Affected[] {
-  const all = groupBy(toLosses(a), keyOfSubject);
-  for (const [key, ofSubject] of groupBy(toLosses(b), keyOfSubject)) {
+  const all = Map.groupBy(toLosses(a), keyOfSubject);
+  for (const [key, ofSubject] of Map.groupBy(toLosses(b), keyOfSubject)) {
     const first = ofSubject[0] as Loss;
     const other = all.get(key)?.[0];
     if (!other || (rankOf(first) - rankOf(other) || first.fromMs - other.fromMs) < 0) all.set(key, ofSubject);
@@ -74,7 +73,7 @@ export function joinAffected(a: readonly Affected[] = [], b: readonly Affected[]
 
 const toGroups = (all: readonly Loss[]): readonly Affected[] =>
   [
-    ...groupBy(all, (entry) =>
+    ...Map.groupBy(all, (entry) =>
       [entry.kind, entry.condition, entry.fromMs, entry.toMs, entry.durationMs, entry.lasts].join(),
     ).values(),
   ]

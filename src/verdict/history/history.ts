@@ -1,6 +1,5 @@
 import type { DatedFinding, VerdictState } from '../../checks/framework/finding.ts';
 import type { ClusterPart } from '../../engine/cluster-part.ts';
-import { listAt } from '../../engine/list-at.ts';
 import { isLostInstance } from '../incidents/states/availability.ts';
 import { lookOf } from '../incidents/states/looks.ts';
 import { findingsOf, type Verdict } from '../incidents/verdict.ts';
@@ -115,7 +114,7 @@ export class VerdictHistory {
     nowMs: number,
     isAccepted = false,
   ): void {
-    const spans = listAt(this.#spans, subject);
+    const spans = this.#spans.getOrInsert(subject, []);
     const hasAcceptedOutage = (isAccepted && now.state === 'ok') || undefined;
     const span: Span = {
       state: now.state,

@@ -1,7 +1,6 @@
 import { unite } from '../../archive/calendar.ts';
 import { type DatedFinding, findingKey, isAbsence, isWorse } from '../../checks/framework/finding.ts';
 import { faultsByName } from '../../checks/index.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { DAY_MS } from '../../engine/units.ts';
 import { timing } from '../../model/timing.ts';
 import { type Incident, mergeIncidents } from '../incidents/incidents.ts';
@@ -55,7 +54,7 @@ export class IncidentLog {
   /** @param findings those of the same moment. An effect that outlasts its cause continues the entry. */
   restore(entries: readonly LogEntry[], findings: readonly DatedFinding[]): void {
     this.#ended = [...this.#ended, ...entries.filter(({ toMs }) => toMs !== undefined)];
-    const byCause = groupBy(findings, ({ cause }) => cause && findingKey(cause));
+    const byCause = Map.groupBy(findings, ({ cause }) => cause && findingKey(cause));
     for (const entry of entries.filter(({ toMs }) => toMs === undefined)) {
       const { causeKeys = [] } = entry;
       const effects = causeKeys.flatMap((key) => byCause.get(key) ?? []).map(({ key }) => key);

@@ -7,7 +7,6 @@ import {
   worst,
 } from '../../checks/framework/finding.ts';
 import type { ClusterPart } from '../../engine/cluster-part.ts';
-import { groupBy, listAt } from '../../engine/list-at.ts';
 import { idsOfWholes } from '../../model/things.ts';
 import { timing } from '../../model/timing.ts';
 import { faultKey } from '../text/clauses.ts';
@@ -49,10 +48,10 @@ export function listIncidents(
   const losses = new Map<DatedFinding, Availability[]>();
   for (const loss of availability) {
     const causes = loss.faults?.filter(isSelected).map((fault) => firstOf(rootOf(fault)));
-    for (const cause of new Set(causes)) listAt(losses, cause).push(loss);
+    for (const cause of new Set(causes)) losses.getOrInsert(cause, []).push(loss);
   }
   const incidents: Incident[] = [];
-  for (const [cause, ofIncident] of groupBy(faults, (fault) => firstOf(rootOf(fault)))) {
+  for (const [cause, ofIncident] of Map.groupBy(faults, (fault) => firstOf(rootOf(fault)))) {
     const others = ofIncident.filter((fault) => fault !== cause && rootOf(fault) === fault);
     incidents.push(toIncident([cause, ...others], ofIncident, losses.get(cause) ?? []));
   }
@@ -67,7 +66,7 @@ function joinEqualCauses(
   faults: readonly DatedFinding[],
   rootOf: (finding: DatedFinding) => DatedFinding,
 ): (root: DatedFinding) => DatedFinding {
-  const byThing = groupBy(faults, ({ thing }) => thing);
+  const byThing = Map.groupBy(faults, ({ thing }) => thing);
   const about = (things: readonly string[] = []) => things.flatMap((thing) => byThing.get(thing) ?? []);
   const joined = new Map<DatedFinding, DatedFinding>();
   const firstOf = (root: DatedFinding): DatedFinding => {
@@ -83,7 +82,7 @@ function joinEqualCauses(
     }
   }
   const roots = faults.filter((fault) => joinsWithoutEffect(fault) && firstOf(rootOf(fault)) === fault);
-  for (const [first, ...others] of groupBy(roots, (fault) => `${fault.cuts} ${faultKey(fault)}`).values())
+  for (const [first, ...others] of Map.groupBy(roots, (fault) => `${fault.cuts} ${faultKey(fault)}`).values())
     for (const other of others) joined.set(other, first as DatedFinding);
   return firstOf;
 }
@@ -139,12 +138,14 @@ const MAX_SIMILAR = 2;
 
 /** What a reader sees: the same fault of several things takes one clause, card, row or task. */
 export function groupIncidents(incidents: readonly Incident[]): readonly Incident[] {
-  const byFault = groupBy(incidents, ({ acceptedUntilMs, cause, state }) =>
+  const byFault = Map.groupBy(incidents, ({ acceptedUntilMs, cause, state }) =>
     [state, cause.work?.thing, acceptedUntilMs, faultKey(cause)].join(' '),
   );
   const merged = [...byFault.values()].flatMap((similar) => {
     if (similar.length > MAX_SIMILAR) return mergeIncidents(similar);
-    return [...groupBy(similar, ({ cause }) => cause.brief ?? cause.plural ?? cause.text).values()].map(mergeIncidents);
+    return [...Map.groupBy(similar, ({ cause }) => cause.brief ?? cause.plural ?? cause.text).values()].map(
+      mergeIncidents,
+    );
   });
   // Two instances page together, although each alone would not.
   const groups = pagesFirst(merged);

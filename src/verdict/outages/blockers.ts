@@ -1,5 +1,4 @@
 import type { DatedFinding } from '../../checks/framework/finding.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { findingsOf, type Verdict } from '../incidents/verdict.ts';
 import type { Candidate } from './match.ts';
 import { hasLiveTrigger, type Outage } from './outage.ts';
@@ -13,7 +12,7 @@ export function prepareBlockers(
   const others = findingsOf(verdict).filter(
     (finding) => !triggers.has(finding) && !finding.isMaintenance && finding.acceptedUntilMs === undefined,
   );
-  const byThing = groupBy(others, ({ thing }) => thing);
+  const byThing = Map.groupBy(others, ({ thing }) => thing);
   const notBack = verdict.availability.filter(({ condition }) => condition === 'unknown' || condition === 'down');
   const missing = new Set(notBack.map(({ name }) => name));
   return (outage) => {

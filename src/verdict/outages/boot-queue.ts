@@ -1,6 +1,5 @@
 import type { CheckInput } from '../../checks/framework/check.ts';
 import type { DatedFinding } from '../../checks/framework/finding.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { knownInstances } from '../../model/instances/index-of-instances.ts';
 import { timing } from '../../model/timing.ts';
@@ -20,7 +19,7 @@ export function readBootQueue(findings: readonly DatedFinding[], input: CheckInp
   const queued = findings.filter((finding) => awaitsAutostart(finding, facts));
   const queue = new Map<DatedFinding, 'waiting' | 'overdue'>();
   const timers = new Map<string, number>();
-  for (const [member, ofMember] of groupBy(queued, (finding) => finding.member)) {
+  for (const [member, ofMember] of Map.groupBy(queued, (finding) => finding.member)) {
     // The wait starts again once a missing server, pool or network is back.
     const key = `${member} ${ofMember.filter(({ cause }) => !cause).length}`;
     const movedAtMs = earlierTimers.get(key) ?? nowMs;

@@ -1,6 +1,5 @@
 import type { AlertSeries } from '../../checks/framework/alert-series.ts';
 import { type DatedFinding, isAbsence } from '../../checks/framework/finding.ts';
-import { listAt } from '../../engine/list-at.ts';
 import { timing } from '../../model/timing.ts';
 import { isUrgent } from '../incidents/urgency.ts';
 import { findingsOf } from '../incidents/verdict.ts';
@@ -175,7 +174,7 @@ function followIncidents(
   const isHiddenByReboot = prepareOutageRebootTest(listRebootFindings(findingsOf(verdict), input), input);
   const candidatesByOutage = new Map<Outage, Candidate[]>();
   for (const candidate of candidates)
-    for (const outage of candidate.outages) listAt(candidatesByOutage, outage).push(candidate);
+    for (const outage of candidate.outages) candidatesByOutage.getOrInsert(outage, []).push(candidate);
 
   for (const outage of open) {
     const continuing = candidatesByOutage.get(outage) ?? [];

@@ -1,5 +1,4 @@
 import type { DatedFinding } from '../../checks/framework/finding.ts';
-import { listAt } from '../../engine/list-at.ts';
 import { thingId } from '../../model/things.ts';
 import { timing } from '../../model/timing.ts';
 import { isLostInstance } from '../incidents/states/availability.ts';
@@ -31,7 +30,7 @@ export function listCandidates(
   const isAfterBoot = queue.size > 0 || all.some(hasReturned);
   const byKey = new Map<string, Outage[]>();
   for (const outage of open)
-    for (const key of [...outage.triggers.keys(), ...outage.causes]) listAt(byKey, key).push(outage);
+    for (const key of [...outage.triggers.keys(), ...outage.causes]) byKey.getOrInsert(key, []).push(outage);
   const candidates = listBrokenIncidents(verdict, queue).map((broken): Candidate => {
     const related = new Set(broken.incident.findings.flatMap(keysOf).flatMap((key) => byKey.get(key) ?? []));
     const outages = open.filter((outage) => related.has(outage) && continuesOutage(broken, outage));

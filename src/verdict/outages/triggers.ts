@@ -3,7 +3,6 @@ import type { CheckInput } from '../../checks/framework/check.ts';
 import type { DatedFinding } from '../../checks/framework/finding.ts';
 import type { Limits } from '../../checks/framework/template.ts';
 import { faultsByName } from '../../checks/index.ts';
-import { listAt } from '../../engine/list-at.ts';
 import { durationMsOf } from '../../engine/units.ts';
 import { instanceName } from '../../model/instances/index-of-instances.ts';
 import { listProbes } from '../../model/probes/probes.ts';
@@ -88,7 +87,8 @@ export function indexDelays(series: readonly AlertSeries[], limits: Limits) {
   const alerts = new Map<string, string[]>();
   for (const { alert, findings } of series) {
     const fault = faultsByName.get(alert);
-    if (fault && hasFindings(fault)) for (const key of findings.flatMap(keysOf)) listAt(alerts, key).push(alert);
+    if (fault && hasFindings(fault))
+      for (const key of findings.flatMap(keysOf)) alerts.getOrInsert(key, []).push(alert);
   }
   return (trigger: DatedFinding): number | undefined => {
     const all = keysOf(trigger).flatMap((key) => alerts.get(key) ?? []);

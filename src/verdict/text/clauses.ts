@@ -1,6 +1,5 @@
 import { UNCONFIRMED } from '../../checks/framework/confirmation.ts';
 import { enumerate, type Finding, titleOf } from '../../checks/framework/finding.ts';
-import { groupBy } from '../../engine/list-at.ts';
 
 type Findings = readonly Finding[];
 
@@ -37,7 +36,7 @@ export function groupEffects(causes: Findings, effects: Findings): readonly Find
       !repeatsCause(effect),
   );
   return [
-    ...groupBy(
+    ...Map.groupBy(
       noticed.toSorted((a, b) => rank(a) - rank(b)),
       faultKey,
     ).values(),

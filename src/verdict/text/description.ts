@@ -8,7 +8,6 @@ import {
 } from '../../checks/framework/finding.ts';
 import { withoutDefaultProject } from '../../checks/framework/lone-project.ts';
 import { faultsByName, fillIn } from '../../checks/index.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import type { StepKind } from '../../model/network/paths/path.ts';
 import { timing } from '../../model/timing.ts';
 import { type Availability, isLostInstance } from '../incidents/states/availability.ts';
@@ -138,7 +137,7 @@ function describeAffected({ causes, effects, losses }: IncidentParts): string {
   const things = new Set(causes.map(({ thing }) => thing));
   const probes = effects.filter(({ subject, thing }) => subject.kind === 'probe' && !things.has(thing));
   // Only three are named, so each instance comes once before any comes again.
-  const byInstance = [...groupBy(probes, (probe) => instancesInTitle(probe).join() || probe.key).values()];
+  const byInstance = [...Map.groupBy(probes, (probe) => instancesInTitle(probe).join() || probe.key).values()];
   const services = [
     ...byInstance.flatMap((ofInstance) => ofInstance.slice(0, 1)),
     ...byInstance.flatMap((ofInstance) => ofInstance.slice(1)),

@@ -1,6 +1,5 @@
 import type { CheckInput } from '../../checks/framework/check.ts';
 import { enumerate } from '../../checks/framework/finding.ts';
-import { groupBy } from '../../engine/list-at.ts';
 import { currentList } from '../../model/known-list.ts';
 import { listUncoveredServers } from '../../model/watching/not-verified/servers.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
@@ -39,7 +38,7 @@ export function listAllNotVerified(input: CheckInput, index = shippedFaults): re
 }
 
 const mergeByRemedy = (items: readonly NotVerifiedItem[]): readonly NotVerifiedItem[] =>
-  [...groupBy(items, ({ remedy }) => remedy)].map(([remedy, same]) => ({
+  [...Map.groupBy(items, ({ remedy }) => remedy)].map(([remedy, same]) => ({
     source: same[0]?.source ?? '',
     subject: unique(same.map(({ subject }) => subject)).join('; '),
     reason: enumerate(unique(same.map(({ reason }) => reason))),

@@ -1,7 +1,6 @@
 import { labelNamesOf } from '../../../src/checks/framework/alert-series.ts';
 import type { FaultDefinition } from '../../../src/checks/framework/definition.ts';
 import { faults } from '../../../src/checks/index.ts';
-import { groupBy } from '../../../src/engine/list-at.ts';
 import { alertsFolder, type LabelSet, type RuleTest, secondsOf, type TestFile } from '../../alerts/shipped.ts';
 
 /** Other labels have their name as their value. */
@@ -52,7 +51,7 @@ function caseOf(fault: FaultDefinition): RuleTest {
 
 /** Tests for promtool of the alerts without PromQL. Each file of rules is loaded alone. */
 export const casesOfFindings: readonly TestFile[] = [
-  ...groupBy(
+  ...Map.groupBy(
     faults.filter(({ alert }) => !alert.expr),
     ({ alert }) => alert.file,
   ),

@@ -2,7 +2,6 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { groupBy } from '../../../src/engine/list-at.ts';
 import { ledgerOf } from '../../model/redundancy/services/ledger.ts';
 import { memberLosses } from '../../model/redundancy/survival/losses.ts';
 import { ask, ceph, lxd, member, osd, pool } from '../../preflight/asking.ts';
@@ -54,7 +53,7 @@ const cases = fc.constantFrom(...layouts).chain((layout) =>
 
 /** The OSDs of so many placement groups that each combination of three occurs. */
 function placeWithCrush({ failureDomain, layout: { redundancy, size }, places }: Case): number[][] {
-  const hosts = [...groupBy([...places.keys()], (id) => places[id])];
+  const hosts = [...Map.groupBy([...places.keys()], (id) => places[id])];
   const bucket = (head: string, id: number, items: readonly string[]) =>
     `${head} {\nid ${id}\nalg straw2\nhash 0\n${items.map((item) => `item ${item}\n`).join('')}}`;
   const [type, mode] = redundancy ? ['erasure', 'indep'] : ['replicated', 'firstn'];

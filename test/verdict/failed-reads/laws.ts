@@ -1,6 +1,5 @@
 import { type DatedFinding, labelSetsOf } from '../../../src/checks/framework/finding.ts';
 import { metricNamesIn } from '../../../src/checks/framework/metric-names.ts';
-import { groupBy } from '../../../src/engine/list-at.ts';
 import type { Preflight } from '../../../src/preflight/preflight.ts';
 import { rules } from '../../alerts/shipped.ts';
 
@@ -22,7 +21,7 @@ export const isFault = ({ state }: DatedFinding): boolean => state === 'broken' 
 /** Returns a function that lists the laws that an observation breaks. The cluster has not changed since `before`. */
 export function prepareLaws(before: Observation): (now: Observation, phase: Phase) => readonly string[] {
   const faults = before.findings.filter(isFault);
-  const families = groupBy([...before.series], familyOf);
+  const families = Map.groupBy([...before.series], familyOf);
   const alertInputs = faults.flatMap((fault) => seriesOfAlert(fault, families));
   const probes = families.get('rackwatch_probe_success') ?? [];
   return (now, phase) => [

@@ -1,5 +1,4 @@
 import { expect, onTestFinished } from 'vitest';
-import { groupBy } from '../../../src/engine/list-at.ts';
 import type { Emit } from '../../../src/engine/metric.ts';
 import { emitAlerts } from '../../../src/telemetry/alert-metrics.ts';
 import type { Evaluator } from '../../../src/verdict/evaluator.ts';
@@ -89,7 +88,7 @@ export class Trace {
     const changed = [...entries].filter(([key, { state }]) => this.#entries.get(key)?.state !== state);
     const gone = [...this.#entries].filter(([key]) => !entries.has(key));
     const changes = [...changed.map(([, entry]) => entry), ...gone.map(([, entry]) => ({ ...entry, state: 'gone' }))];
-    const lines = [...groupBy(changes, ({ state, topic }) => topic + state).values()].map((group) => {
+    const lines = [...Map.groupBy(changes, ({ state, topic }) => topic + state).values()].map((group) => {
       const { name, state, topic } = group[0] as Entry;
       const subject = [topic, group.length > 1 ? `×${group.length}` : name].filter(Boolean).join(' ');
       // The demo listens on other ports in each run.

@@ -1,5 +1,4 @@
 import { type AccessConfig, loadHttpOptions } from '../../../config/http-access.ts';
-import { groupBy } from '../../../engine/list-at.ts';
 import { readIdentity } from '../../../protocols/tls/identity.ts';
 import { type FrrConfig, mergeAccess } from '../../../sources/frr/config.ts';
 import { askEndpoint, type Connection, findMemberEndpoints, isSameEndpoint } from '../endpoints.ts';
@@ -11,7 +10,7 @@ import { type Change, listPathOf, type Setting } from './settings.ts';
 /** Checks every `endpoints` list: the LXD or Incus source has one, and routers and discovered services can too. */
 export async function findMovedEndpoints(input: UpdateInput): Promise<readonly Change[]> {
   const endpoints = input.settings.filter(({ isKey, key }) => !isKey && /^sources\..*\.endpoints$/.test(key));
-  const lists = [...groupBy(endpoints, (setting) => listPathOf(setting).join('.')).values()];
+  const lists = [...Map.groupBy(endpoints, (setting) => listPathOf(setting).join('.')).values()];
   return (await Promise.all(lists.map((list) => compareList(list, input)))).flat();
 }
 

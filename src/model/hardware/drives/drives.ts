@@ -1,5 +1,4 @@
 import type { FactsView } from '../../../engine/insight.ts';
-import { groupBy, listAt } from '../../../engine/list-at.ts';
 import type { BmcFacts } from '../../../sources/bmc/facts.ts';
 import { bmcFacts } from '../../../sources/bmc/facts.ts';
 import { cephFacts } from '../../../sources/ceph/facts.ts';
@@ -32,10 +31,10 @@ export interface Drive extends Omit<Report, 'source'> {
 export const drivesByMember = oncePerView((facts): ReadonlyMap<string, readonly Drive[]> => {
   // The first report gives a drive its id, which must not change when the SMART collectors are installed.
   const all: readonly Report[] = [...reportsOfSystems(facts), ...reportsOfBmcs(facts), ...listNodeReports(facts)];
-  const byMember = groupBy(all.map(distrustRaidVolume), ({ member }) => member);
+  const byMember = Map.groupBy(all.map(distrustRaidVolume), ({ member }) => member);
   return new Map(
     [...byMember].map(([member, reports]) => {
-      const groups = joinReports(groupBy(reports, ({ source }) => source).values())
+      const groups = joinReports(Map.groupBy(reports, ({ source }) => source).values())
         .filter((group) => !isRemoved(group, member, facts))
         .map(withoutOutdatedSample);
       const ids = groups.map(idsOf);
@@ -53,7 +52,7 @@ export const listDrives = oncePerView((facts): readonly Drive[] => [...drivesByM
 
 const drivesByDaemon = oncePerView((facts) => {
   const index = new Map<string, Drive[]>();
-  for (const drive of listDrives(facts)) for (const daemon of drive.daemons) listAt(index, daemon).push(drive);
+  for (const drive of listDrives(facts)) for (const daemon of drive.daemons) index.getOrInsert(daemon, []).push(drive);
   return index;
 });
 

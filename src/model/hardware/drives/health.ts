@@ -1,5 +1,4 @@
 import type { FactsView } from '../../../engine/insight.ts';
-import { groupBy } from '../../../engine/list-at.ts';
 import { DAY_MS } from '../../../engine/units.ts';
 import { errorKinds, type Unread } from '../../../sources/lxd/facts.ts';
 import { isVirtualDrive, nodeFacts } from '../../../sources/node/facts.ts';
@@ -86,7 +85,7 @@ function healthNotVerified(drives: readonly Drive[], facts: FactsView): readonly
     const why = whyUnverified(drive, facts);
     return why ? [{ drive, ...why }] : [];
   });
-  return [...groupBy(entries, ({ reason, remedy }) => `${reason} ${remedy}`).values()].flatMap((same) =>
+  return [...Map.groupBy(entries, ({ reason, remedy }) => `${reason} ${remedy}`).values()].flatMap((same) =>
     same.slice(0, 1).map(({ reason, remedy, source }) => ({
       source,
       subject: `the SMART health of ${nameDrives(same.map(({ drive }) => drive))}`,
@@ -103,7 +102,9 @@ const wearRemedies: Readonly<Record<string, string>> = {
 };
 
 function wearNotVerified(drives: readonly Drive[]): readonly NotVerified[] {
-  const bySource = groupBy(drives, ({ reports }) => configuredAs(reports.find(({ isVerified }) => isVerified)?.source));
+  const bySource = Map.groupBy(drives, ({ reports }) =>
+    configuredAs(reports.find(({ isVerified }) => isVerified)?.source),
+  );
   return [...bySource].map(([source, same]) => ({
     source,
     subject: `the wear of ${nameDrives(same)}`,

@@ -1,5 +1,4 @@
 import type { FactsView } from '../../../engine/insight.ts';
-import { groupBy } from '../../../engine/list-at.ts';
 import type { MemberNames } from '../../../engine/source.ts';
 import { cephFacts } from '../../../sources/ceph/facts.ts';
 import { lxdFacts } from '../../../sources/lxd/facts.ts';
@@ -92,7 +91,7 @@ function matchCephHosts(facts: FactsView, earlier: Names | undefined): Names {
   const open = daemons.filter(
     ({ host = '', member }) => member !== '' && (!membersByName(facts).has(member) || earlier?.has(host)),
   );
-  const matches = [...groupBy(open, ({ host, member }) => host ?? member)].flatMap(([host, onHost]) => {
+  const matches = [...Map.groupBy(open, ({ host, member }) => host ?? member)].flatMap(([host, onHost]) => {
     const addresses = onHost.flatMap(({ address }) => address ?? []);
     const member =
       memberByName(facts, host) ?? memberByAddress(facts, addresses) ?? memberByInstance(facts, host, addresses);

@@ -1,5 +1,4 @@
 import type { FactsView } from '../../../engine/insight.ts';
-import { groupBy } from '../../../engine/list-at.ts';
 import type { InstanceFacts, NetworkFacts, NicFacts } from '../../../sources/lxd/facts.ts';
 import { type GatewayFacts, ovnFacts, type PortFacts } from '../../../sources/ovn/facts.ts';
 import { isRunning } from '../../cluster-view.ts';
@@ -37,7 +36,7 @@ const lostRoutesOf = ({ externalRoutes }: NicFacts, faults: PathFaults): readonl
     .filter((prefix) => faults.about('prefix', prefix)?.state === 'broken');
 
 const portsByInstance = oncePerView((facts) =>
-  groupBy(currentList(facts, ovnFacts, 'ports'), ({ instanceUuid }) => instanceUuid),
+  Map.groupBy(currentList(facts, ovnFacts, 'ports'), ({ instanceUuid }) => instanceUuid),
 );
 
 const ovnThingsOf = (member: string): readonly Thing[] => [thingOf('vswitch', member), thingOf('controller', member)];

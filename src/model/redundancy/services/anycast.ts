@@ -1,5 +1,4 @@
 import type { FactsView } from '../../../engine/insight.ts';
-import { listAt } from '../../../engine/list-at.ts';
 import { frrFacts } from '../../../sources/frr/facts.ts';
 import type { InstanceFacts } from '../../../sources/lxd/facts.ts';
 import { isRunning } from '../../cluster-view.ts';
@@ -80,7 +79,7 @@ function instancesByExternalRoute(facts: FactsView): ReadonlyMap<string, readonl
   for (const instance of knownInstances(facts) ?? []) {
     for (const { externalRoutes } of instance.nics)
       for (const route of externalRoutes) {
-        const instances = listAt(byRoute, route);
+        const instances = byRoute.getOrInsert(route, []);
         if (instances.at(-1) !== instance) instances.push(instance);
       }
   }

@@ -1,5 +1,4 @@
 import type { Service as Program } from '../../../config/services.ts';
-import { groupBy } from '../../../engine/list-at.ts';
 import { haproxyFacts } from '../../../sources/haproxy/facts.ts';
 import { ovnFacts } from '../../../sources/ovn/facts.ts';
 import { instancesByUuid } from '../../instances/index-of-instances.ts';
@@ -25,7 +24,7 @@ const ovnBalancers: ServiceKind = {
 
 /** Each backend needs at least one working server, and at least one load balancer that reaches a server. */
 export function listHaproxyServices(survey: Survey): readonly Service[] {
-  const groups = groupBy(backendsOf(survey.facts), (backend) => identifyService(survey, backend));
+  const groups = Map.groupBy(backendsOf(survey.facts), (backend) => identifyService(survey, backend));
   return [...groups.values()].flatMap((backends) => {
     const { name, proxy } = backends[0] as Backend;
     const subject = { title: `the backend ${name}`, thing: thingOf('backend', name) };

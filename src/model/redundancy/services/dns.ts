@@ -1,4 +1,3 @@
-import { groupBy } from '../../../engine/list-at.ts';
 import { nsdFacts } from '../../../sources/nsd/facts.ts';
 import { unboundFacts } from '../../../sources/unbound/facts.ts';
 import { bridgeDnsByServer } from '../../network/bridge-dns.ts';
@@ -17,7 +16,9 @@ export function listDnsServices(survey: Survey): readonly Service[] {
   const ofBridges = bridgeDnsByServer(survey.facts);
   const servers = dnsServers(survey.facts).filter(({ server }) => server.role !== 'anycast' && !ofBridges.has(server));
   return [
-    ...[...groupBy(servers, ({ server }) => server.group)].flatMap(([group, all]) => listOfGroup(survey, group, all)),
+    ...[...Map.groupBy(servers, ({ server }) => server.group)].flatMap(([group, all]) =>
+      listOfGroup(survey, group, all),
+    ),
     ...listPrograms(survey, servers),
   ];
 }
@@ -58,7 +59,7 @@ function listPrograms({ facts, locate }: Survey, tested: readonly DnsServerFacts
     const servers = targets.flatMap(({ facts: { answers, service }, up }) =>
       service ? [{ service, works: up ? answers : undefined }] : [],
     );
-    return [...groupBy(servers, ({ service }) => service.project)].map(([project, ofProject]) => ({
+    return [...Map.groupBy(servers, ({ service }) => service.project)].map(([project, ofProject]) => ({
       of: dns,
       subject: {
         title: project === '' ? title : `${title} in the project ${project}`,

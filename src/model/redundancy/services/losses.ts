@@ -1,5 +1,4 @@
 import type { FactsView } from '../../../engine/insight.ts';
-import { groupBy } from '../../../engine/list-at.ts';
 import { membersByName } from '../../members/index-of-members.ts';
 import { serverOf } from '../survival/hosts.ts';
 import type { Loss, Resource } from '../survival/loss.ts';
@@ -12,22 +11,26 @@ export function serviceLosses(facts: FactsView, services: readonly Service[]): r
   // The gateways of all networks are one resource.
   const nameOf = ({ name, of }: Service) => (of.resource === 'gateways' ? undefined : name);
   const counted = services.filter(({ isUncounted, of }) => of.resource && !isUncounted);
-  return [...groupBy(counted, (service) => `${service.of.resource} ${nameOf(service)}`).values()].flatMap((group) => {
-    const [first] = group as [Service];
-    const [resource, name] = [first.of.resource as Resource, nameOf(first)];
-    const members = new Set([
-      ...(name === undefined ? membersByName(facts).keys() : []),
-      ...group.flatMap(listServers),
-    ]);
-    return [...members].flatMap((member): Loss[] => {
-      const remainders = group.map((service) => remainsWithout(service, { how: 'fails', member }));
-      const lost = remainders.filter(({ atBest, minimum, service }) => atBest < minimum || service.isServing === false);
-      if (lost.length === 0 && remainders.some(({ atWorst, minimum }) => atWorst < minimum)) return [];
-      const survives = lost.length === 0;
-      const failsByDesign = !survives && lost.every(({ service }) => isEssential(member, service));
-      return [{ member, resource, survives, failsByDesign, ...(name !== undefined && { name }) }];
-    });
-  });
+  return [...Map.groupBy(counted, (service) => `${service.of.resource} ${nameOf(service)}`).values()].flatMap(
+    (group) => {
+      const [first] = group as [Service];
+      const [resource, name] = [first.of.resource as Resource, nameOf(first)];
+      const members = new Set([
+        ...(name === undefined ? membersByName(facts).keys() : []),
+        ...group.flatMap(listServers),
+      ]);
+      return [...members].flatMap((member): Loss[] => {
+        const remainders = group.map((service) => remainsWithout(service, { how: 'fails', member }));
+        const lost = remainders.filter(
+          ({ atBest, minimum, service }) => atBest < minimum || service.isServing === false,
+        );
+        if (lost.length === 0 && remainders.some(({ atWorst, minimum }) => atWorst < minimum)) return [];
+        const survives = lost.length === 0;
+        const failsByDesign = !survives && lost.every(({ service }) => isEssential(member, service));
+        return [{ member, resource, survives, failsByDesign, ...(name !== undefined && { name }) }];
+      });
+    },
+  );
 }
 
 const listServers = ({ copies, units }: Service): readonly string[] =>

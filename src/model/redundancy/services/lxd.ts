@@ -1,4 +1,3 @@
-import { groupBy } from '../../../engine/list-at.ts';
 import { type LinkFacts, lxdFacts, type MemberFacts } from '../../../sources/lxd/facts.ts';
 import type { KnownMember } from '../../members/index-of-members.ts';
 import { membersByName } from '../../members/index-of-members.ts';
@@ -31,7 +30,7 @@ export const listBondsAndMeshes = ({ facts }: Survey): readonly Service[] => [
     return [{ of: { component: 'bond_leg' }, member, name, units, needs: [linkThing(link)] }];
   }),
   ...[
-    ...groupBy(
+    ...Map.groupBy(
       currentLinks(facts).filter(({ role }) => role === 'mesh'),
       ({ member }) => member,
     ),
@@ -46,7 +45,7 @@ const linkRoles: ServiceKind = {
 
 /** Each role of links, such as `wan`, needs a member on which such a link is up. */
 export const listLinkRoles = ({ facts }: Survey): readonly Service[] =>
-  [...groupBy(currentLinks(facts), ({ role }) => role)]
+  [...Map.groupBy(currentLinks(facts), ({ role }) => role)]
     .filter(([role, links]) => role !== 'mesh' && new Set(links.map(({ member }) => member)).size > 1)
     // If a carrier state is unknown, preflight has to rely on the sessions and gateways that use these links.
     .filter(([, links]) => links.every(({ up }) => up !== undefined))

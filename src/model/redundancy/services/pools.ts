@@ -1,4 +1,3 @@
-import { groupBy } from '../../../engine/list-at.ts';
 import type { CephPoolFacts } from '../../../sources/ceph/facts.ts';
 import { cephFacts } from '../../../sources/ceph/facts.ts';
 import {
@@ -44,7 +43,7 @@ export const withData = (osds: readonly OsdUnit[]): readonly OsdUnit[] => osds.f
 const isClassUnknown = ({ deviceClass, rule }: CephPoolFacts): boolean =>
   deviceClass === undefined && rule === undefined;
 
-const byClass = (units: readonly OsdUnit[]) => [...groupBy(units, ({ osd }) => osd.deviceClass).values()];
+const byClass = (units: readonly OsdUnit[]) => [...Map.groupBy(units, ({ osd }) => osd.deviceClass).values()];
 
 export const listPools = ({ facts }: Survey, osds: readonly OsdUnit[]): readonly PoolService[] =>
   facts
@@ -95,7 +94,7 @@ function toService(
 function groupOsds(units: readonly OsdUnit[], domain = 'host'): readonly (readonly OsdUnit[])[] {
   const keyOf = ({ host, osd }: OsdUnit) =>
     ['osd', 'host'].includes(domain) ? serverOf(host) : failureDomainOf(osd, domain);
-  const groups = groupBy(
+  const groups = Map.groupBy(
     units.filter(({ osd }) => osd.member !== ''),
     keyOf,
   );

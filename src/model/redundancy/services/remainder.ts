@@ -1,4 +1,3 @@
-import { groupBy } from '../../../engine/list-at.ts';
 import type { Host } from '../survival/hosts.ts';
 import { serverOf } from '../survival/hosts.ts';
 import type { Service, Shortfall, Unit } from './service.ts';
@@ -102,11 +101,11 @@ function classifyUnits<U extends Unit>({ copies, of, units }: Service<U>, depart
   const hostKeyOf = ({ host, name }: U) => (of.hasOnePerHost ? host.name || (copies ? '' : name) : '');
   return {
     down: units.filter(isDown),
-    byServer: groupBy(alive, ({ host }) => serverOf(host)),
+    byServer: Map.groupBy(alive, ({ host }) => serverOf(host)),
     ownHosts: new Set(
       (copies?.siblings ?? units).filter(({ host }) => !host.instance).map(({ host }) => serverOf(host)),
     ),
-    unlocated: [...groupBy(unlocated, hostKeyOf).values()],
+    unlocated: [...Map.groupBy(unlocated, hostKeyOf).values()],
     unread: alive.filter(isUnread),
   };
 }

@@ -1,6 +1,5 @@
 import { isIP } from 'node:net';
 import type { FaultName } from '../../../engine/fault-names.ts';
-import { groupBy } from '../../../engine/list-at.ts';
 import { type FrrPeer, frrFacts } from '../../../sources/frr/facts.ts';
 import { droppedFamilies } from '../../routing/forwarding.ts';
 import { isLinkLocal, virtualAddresses } from '../../routing/vrrp.ts';
@@ -79,9 +78,9 @@ function listProviders(routers: readonly RouterUnit[]): readonly Service[] {
       ),
   );
   const isRead = routers.some(({ peers, works }) => works !== undefined && peers.length > 0);
-  return [...groupBy(sessions, ({ family }) => family)].flatMap(([family, ofFamily]): Service[] => {
+  return [...Map.groupBy(sessions, ({ family }) => family)].flatMap(([family, ofFamily]): Service[] => {
     const peers = listPeers(ofFamily);
-    const units = [...groupBy(ofFamily, ({ router }) => router)].map(([router, routerSessions]) => ({
+    const units = [...Map.groupBy(ofFamily, ({ router }) => router)].map(([router, routerSessions]) => ({
       ...unitFor(
         router,
         routerSessions.some(({ works }) => works),
@@ -109,7 +108,7 @@ interface Session {
  */
 function listPeers(sessions: readonly Session[]): readonly Unit[] {
   const enabled = sessions.filter(({ peer }) => !peer.adminDown);
-  return [...groupBy(enabled, ({ peer, router }) => uniquePeerName(router.name, peer.name))].map(
+  return [...Map.groupBy(enabled, ({ peer, router }) => uniquePeerName(router.name, peer.name))].map(
     ([name, peerSessions]) => ({
       name,
       host: { name },
@@ -128,9 +127,9 @@ function listHostSessions({ facts, servers }: Survey, routers: readonly RouterUn
   const sessions = routers.flatMap((router) =>
     router.peers.filter(({ role }) => role === 'host').map((peer) => ({ router, peer, member: memberOf(peer) })),
   );
-  return [...groupBy(sessions, ({ member }) => member)].flatMap(([member, ofMember]): Service[] => {
+  return [...Map.groupBy(sessions, ({ member }) => member)].flatMap(([member, ofMember]): Service[] => {
     if (member === undefined) return [];
-    const units = [...groupBy(ofMember, ({ router }) => router)].map(([router, routerSessions]) => ({
+    const units = [...Map.groupBy(ofMember, ({ router }) => router)].map(([router, routerSessions]) => ({
       ...unitFor(
         router,
         routerSessions.some(({ peer }) => peer.established),
@@ -148,7 +147,7 @@ export function listPrefixes(
   missingRoutes: readonly { readonly router: string; readonly prefix: string }[],
   routers: readonly RouterUnit[],
 ): readonly Service[] {
-  return [...groupBy(missingRoutes, ({ prefix }) => prefix)].map(([prefix, missing]) => {
+  return [...Map.groupBy(missingRoutes, ({ prefix }) => prefix)].map(([prefix, missing]) => {
     const lacking = [...new Set(missing.map(({ router }) => router))];
     return {
       of: prefixes,

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../engine/list-at.ts';
 import { type SwitchFacts, switchFacts } from '../../../sources/switch/facts.ts';
 import { listWorkingUnits, thingKinds } from '../../inventories/switch-things.ts';
 import { type CabledPort, findCabledPorts, rolesOf } from '../../network/cables/cabled-ports.ts';
@@ -22,7 +21,7 @@ const listSwitches = (ports: readonly CabledPort[]): readonly Service[] =>
   rolesOf(ports).flatMap((role) => {
     const rolePorts = ports.filter((port) => port.role === role);
     if (rolePorts.some((port) => port.switch === undefined)) return [];
-    const states = [...groupBy(rolePorts, (port) => port.switch).values()].map((switchPorts) =>
+    const states = [...Map.groupBy(rolePorts, (port) => port.switch).values()].map((switchPorts) =>
       switchPorts.some(({ isUp }) => isUp !== false),
     );
     return toService('switch', role, states, thingOf('link'));
@@ -61,7 +60,7 @@ function listComponents(
       );
     const shares = (unit = '') => kind === 'supply' && sharing.includes(unit);
     const isOneGroup = isConfigured(kind === 'fan' ? 'fan' : 'psu', target);
-    const groups = groupBy(parts, ({ unit }) => (isOneGroup ? undefined : shares(unit) ? sharing.join('+') : unit));
+    const groups = Map.groupBy(parts, ({ unit }) => (isOneGroup ? undefined : shares(unit) ? sharing.join('+') : unit));
     return [...groups].map(([unit, group]): Service => {
       const name = unit && groups.size > 1 ? `${target} switch ${unit}` : target;
       const service = toService(kind === 'fan' ? 'fan' : 'psu', name, group.map(isWorking), thingOf(kind, target));

@@ -1,5 +1,4 @@
 import type { FactsView } from '../../../engine/insight.ts';
-import { groupBy, listAt } from '../../../engine/list-at.ts';
 import {
   type InstanceFacts,
   lxdFacts,
@@ -85,7 +84,7 @@ const contextOf = oncePerView((facts): Context => {
   const placementGroups = knownList(facts, lxdFacts, 'placementGroups') ?? [];
   const groupMembers = new Map<string, string[]>();
   for (const { member, placementGroup, project } of knownInstances(facts) ?? [])
-    if (placementGroup !== undefined) listAt(groupMembers, groupKey(project, placementGroup)).push(member);
+    if (placementGroup !== undefined) groupMembers.getOrInsert(groupKey(project, placementGroup), []).push(member);
   return {
     localPools: new Set(pools.filter(({ shared }) => !shared).map(({ name }) => name)),
     managedNetworks:
@@ -189,7 +188,7 @@ function testPlacementGroup(
   const key = groupKey(project, placementGroup);
   const group = placementGroups.get(key);
   if (!group?.isStrict) return undefined;
-  const byMember = groupBy(groupMembers.get(key) ?? [], (member) => member);
+  const byMember = Map.groupBy(groupMembers.get(key) ?? [], (member) => member);
   byMember.delete(lostMember);
   if (byMember.size === 0) return undefined;
   if (group.policy === 'spread') return ({ name }) => !byMember.has(name);

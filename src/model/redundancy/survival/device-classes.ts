@@ -1,4 +1,3 @@
-import { groupBy } from '../../../engine/list-at.ts';
 import { type CephFacts, type CephOsdFacts, type CephPoolFacts, cephFacts } from '../../../sources/ceph/facts.ts';
 import { oncePerView } from '../../once-per-view.ts';
 import { copiesOf, failureDomainOf, isFresh, isOsdKnown, isOsdServing, takesData } from '../../storage/ceph-layout.ts';
@@ -42,7 +41,7 @@ export const deviceClasses = oncePerView((facts): readonly DeviceClass[] =>
  */
 function deviceClassesOf(ceph: Partial<CephFacts>): DeviceClass[] {
   if (!isFresh(ceph)) return [];
-  const byClass = groupBy(ceph.osds ?? [], ({ deviceClass }) => deviceClass);
+  const byClass = Map.groupBy(ceph.osds ?? [], ({ deviceClass }) => deviceClass);
   const maxHostCount = Math.max(0, ...[...byClass.values()].map(countHosts));
   return [...byClass].flatMap(([name, osds]) => {
     const hostCount = countHosts(osds);

@@ -1,5 +1,4 @@
 import type { FactsView } from '../../../engine/insight.ts';
-import { groupBy } from '../../../engine/list-at.ts';
 import type { InstanceFacts } from '../../../sources/lxd/facts.ts';
 import { isRunning } from '../../cluster-view.ts';
 import {
@@ -78,7 +77,7 @@ const shortName = (name: string): string => {
 };
 
 const instancesByShortName = oncePerView((facts) =>
-  groupBy(knownInstances(facts) ?? [], ({ name }) => shortName(name)),
+  Map.groupBy(knownInstances(facts) ?? [], ({ name }) => shortName(name)),
 );
 
 /** Names and addresses can repeat in other projects. A stopped instance runs no daemon. */

@@ -1,5 +1,4 @@
 import type { FactsView } from '../../../engine/insight.ts';
-import { listAt } from '../../../engine/list-at.ts';
 import { type InstanceFacts, lxdFacts } from '../../../sources/lxd/facts.ts';
 import { allInstances, knownInstances } from '../../instances/index-of-instances.ts';
 import { knownList } from '../../known-list.ts';
@@ -94,7 +93,7 @@ function smallestMargin(
   for (const { instance, members } of moving) {
     const bytes = needs.get(instance)?.bytes;
     if (bytes === undefined || !members) return undefined;
-    listAt(loadsByMembers, members).push(bytes);
+    loadsByMembers.getOrInsert(members, []).push(bytes);
   }
   const restricted = [...loadsByMembers.keys()].filter(({ length }) => length < hosts.length);
   const margins = restricted.map((destinations) => {

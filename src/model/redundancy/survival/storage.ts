@@ -1,5 +1,4 @@
 import type { FactsView } from '../../../engine/insight.ts';
-import { groupBy } from '../../../engine/list-at.ts';
 import { deriveForDomains } from '../failure-domains.ts';
 import { type DeviceClass, deviceClasses, type ServingOsd } from './device-classes.ts';
 import { type Loss, marginOf } from './loss.ts';
@@ -24,11 +23,15 @@ function recoveryLosses({ name, serving, copyLayouts, used }: DeviceClass, usabl
     return bytes;
   };
   const layouts = copyLayouts.map(({ copies, domainOf }) => {
-    const domains = [...groupBy(serving, domainOf)].map(([domain, osds]) => ({ domain, osds, usable: usableOf(osds) }));
+    const domains = [...Map.groupBy(serving, domainOf)].map(([domain, osds]) => ({
+      domain,
+      osds,
+      usable: usableOf(osds),
+    }));
     // Sorted here, so that `storableBytes` has little to do for each member.
     return { copies, domainOf, domains: domains.toSorted((a, b) => b.usable - a.usable) };
   });
-  return [...groupBy(serving, ({ member }) => member)].map(([member, lost]) => {
+  return [...Map.groupBy(serving, ({ member }) => member)].map(([member, lost]) => {
     const lostBytes = lost.reduce((sum, osd) => sum + osd.used, 0);
     const margins = layouts.map(({ copies, domainOf, domains }) => {
       const affected = lost.map(domainOf);

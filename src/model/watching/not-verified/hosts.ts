@@ -1,5 +1,4 @@
 import type { FactsView } from '../../../engine/insight.ts';
-import { groupBy } from '../../../engine/list-at.ts';
 import { lxdFacts } from '../../../sources/lxd/facts.ts';
 import { currentList } from '../../known-list.ts';
 import { hostMemories } from '../../members/host-memory.ts';
@@ -93,11 +92,11 @@ function describeUplinks(facts: FactsView): readonly Entry[] {
 
 /** Members with the same devices are listed together: `eth0, eth1 of abydos, langara; eth0 of orilla`. */
 function listDevices(devices: readonly { readonly member: string; readonly device: string }[]): string {
-  const members = [...groupBy(devices, ({ member }) => member)].map(([member, memberDevices]) => ({
+  const members = [...Map.groupBy(devices, ({ member }) => member)].map(([member, memberDevices]) => ({
     member,
     names: [...new Set(memberDevices.map(({ device }) => device))].sort().join(', '),
   }));
-  return [...groupBy(members, ({ names }) => names)]
+  return [...Map.groupBy(members, ({ names }) => names)]
     .map(([names, group]) => `${names} of ${group.map(({ member }) => member).join(', ')}`)
     .join('; ');
 }

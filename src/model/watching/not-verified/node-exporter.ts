@@ -1,5 +1,4 @@
 import type { FactsView } from '../../../engine/insight.ts';
-import { groupBy } from '../../../engine/list-at.ts';
 import { lxdFacts } from '../../../sources/lxd/facts.ts';
 import { INSTALL_NODE_EXPORTER, nodeFacts } from '../../../sources/node/facts.ts';
 import { isUnknownList, knownList } from '../../known-list.ts';
@@ -100,7 +99,7 @@ function listUpperBounds(facts: FactsView, withoutExporter: string): readonly Mi
       : 'make sure that node_exporter answers, with its collectors `meminfo` and `zfs`';
   };
   const members = [...hostMemories(facts).values()].filter((memory) => memory.isUpperBound).map(({ member }) => member);
-  return [...groupBy(members, remedyOf)].map(([remedy, same]) => ({
+  return [...Map.groupBy(members, remedyOf)].map(([remedy, same]) => ({
     source: nodeFacts.source,
     input: 'host-memory',
     subject: `the used memory of ${nameServers(same)}`,

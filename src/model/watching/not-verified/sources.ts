@@ -1,6 +1,5 @@
 import type { FactsView, HasSeen } from '../../../engine/insight.ts';
 import { completeFacts } from '../../../engine/insight.ts';
-import { groupBy } from '../../../engine/list-at.ts';
 import { frrFacts } from '../../../sources/frr/facts.ts';
 import { lxdFacts } from '../../../sources/lxd/facts.ts';
 import { isRunning } from '../../cluster-view.ts';
@@ -56,7 +55,7 @@ export function routingNotVerified(facts: FactsView): readonly NotVerified[] {
 
 /** Groups the names by reason, and shows at most five names for each. */
 const groupByReason = <Reason>(gaps: readonly (readonly [name: string, reason: Reason | undefined])[]) =>
-  [...groupBy(gaps, ([, reason]) => reason)].flatMap(([reason, group]) => {
+  [...Map.groupBy(gaps, ([, reason]) => reason)].flatMap(([reason, group]) => {
     const names = [...new Set(group.map(([name]) => name))];
     const rest = names.length > 5 ? ` and ${names.length - 5} more` : '';
     return reason === undefined ? [] : { reason, names: names.slice(0, 5).join(', ') + rest };

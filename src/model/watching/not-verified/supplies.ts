@@ -1,5 +1,4 @@
 import type { FactsView } from '../../../engine/insight.ts';
-import { groupBy } from '../../../engine/list-at.ts';
 import { bmcFacts } from '../../../sources/bmc/facts.ts';
 import { switchFacts } from '../../../sources/switch/facts.ts';
 import { reportsHealth } from '../../inventories/bmc-things.ts';
@@ -38,8 +37,8 @@ const explanations = {
 } as const;
 
 export const suppliesNotVerified = (facts: FactsView): readonly NotVerified[] =>
-  [...groupBy(listStatelessSupplies(facts), ({ source }) => source)].map(([source, supplies]) => {
-    const names = [...groupBy(supplies, ({ owner }) => owner)].map(
+  [...Map.groupBy(listStatelessSupplies(facts), ({ source }) => source)].map(([source, supplies]) => {
+    const names = [...Map.groupBy(supplies, ({ owner }) => owner)].map(
       ([owner, ownerSupplies]) => `${owner} (${ownerSupplies.map(({ name }) => name).join(', ')})`,
     );
     return { source, subject: `power supplies of ${names.join(', ')}`, ...explanations[source] };

@@ -1,7 +1,6 @@
 import { isIP } from 'node:net';
 import type { ClusterValues, ConfiguredAddress } from '../../../config/cluster-values.ts';
 import type { FactsView } from '../../../engine/insight.ts';
-import { groupBy } from '../../../engine/list-at.ts';
 import { lxdFacts } from '../../../sources/lxd/facts.ts';
 import { currentList } from '../../known-list.ts';
 import { apiHostOf, membersByName } from '../../members/index-of-members.ts';
@@ -106,7 +105,7 @@ function listPlaces(facts: FactsView, { places }: AddressList): readonly Place[]
 
 /** Returns the updated owners after a read, without the hosts that are no longer configured. */
 export function learnOwners(facts: FactsView, values: ClusterValues, earlier: AddressOwners): AddressOwners {
-  const byHost = groupBy(currentList(facts, lxdFacts, 'members'), apiHostOf);
+  const byHost = Map.groupBy(currentList(facts, lxdFacts, 'members'), apiHostOf);
   if (byHost.size === 0) return earlier;
   const owners = new Map<string, string>();
   for (const list of surveyLists(facts, values))

@@ -1,7 +1,6 @@
 import { isIP } from 'node:net';
 import type { ClusterValues, ConfiguredAddress, MemberReference } from '../../../config/cluster-values.ts';
 import type { FactsView } from '../../../engine/insight.ts';
-import { groupBy } from '../../../engine/list-at.ts';
 import { cephFacts } from '../../../sources/ceph/facts.ts';
 import { lxdFacts } from '../../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../../sources/ovn/facts.ts';
@@ -41,7 +40,7 @@ export function findNewMemberNames(facts: FactsView, values: ClusterValues): Rea
 export function findOutdatedMemberNames(facts: FactsView, values: ClusterValues): readonly OutdatedSetting[] {
   const newNames = findNewMemberNames(facts, values);
   const renamed = values.memberNames.filter(({ value }) => newNames.has(value));
-  return Array.from(groupBy(renamed, keyOf), ([key, references]) => ({
+  return Array.from(Map.groupBy(renamed, keyOf), ([key, references]) => ({
     key,
     changes: [...new Set(references.map(({ value }) => `${value} is now called ${newNames.get(value)}`))],
     things: [],
@@ -49,7 +48,7 @@ export function findOutdatedMemberNames(facts: FactsView, values: ClusterValues)
 }
 
 function findNewName(facts: FactsView, values: ClusterValues, oldName: string): string | undefined {
-  const lists = [...groupBy(values.memberNames, keyOf)]
+  const lists = [...Map.groupBy(values.memberNames, keyOf)]
     .filter(([key]) => key in sourcesOfLists)
     .map(([key, references]) => ({ key, names: references.map(({ value }) => value) }))
     .filter(({ names }) => names.includes(oldName));

@@ -1,5 +1,4 @@
 import { stripBrackets } from '../../../engine/brackets.ts';
-import { groupBy } from '../../../engine/list-at.ts';
 import { indexBy, toBoolean } from './lookup.ts';
 import type { Sample, Samples } from './samples.ts';
 
@@ -52,7 +51,7 @@ const versionOf = (labels: Sample['labels']): string | undefined =>
 /** The number of daemons by kind and version. */
 const countVersions = (samples: Samples) =>
   (['mon', 'mgr', 'osd', 'mds'] as const).flatMap((kind) => {
-    const byVersion = groupBy(metadataOf(samples, kind), ({ labels }) => versionOf(labels) ?? 'unknown');
+    const byVersion = Map.groupBy(metadataOf(samples, kind), ({ labels }) => versionOf(labels) ?? 'unknown');
     return [...byVersion].map(([version, { length }]) => ({ kind, version, daemons: length }));
   });
 

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../engine/list-at.ts';
 import type { Sensor } from '../../../protocols/ipmi/sdr-sensor.ts';
 import { assertedStatesOf, type PowerSupply, type SensorReport } from './hardware.ts';
 import { entityOf, numberOf, SUPPLY_ENTITY } from './ipmi-sensor.ts';
@@ -41,7 +40,7 @@ export function findSupplies(allSensors: readonly Sensor[]): SensedPart<PowerSup
     );
     return (isNameShared ? undefined : bayOf(sensor)) ?? `#${sensors.indexOf(sensor)}`;
   };
-  return [...groupBy(sensors, keyOf).values()].map((group) => describeSupply(group as [Sensor, ...Sensor[]]));
+  return [...Map.groupBy(sensors, keyOf).values()].map((group) => describeSupply(group as [Sensor, ...Sensor[]]));
 }
 
 function describeSupply(sensors: readonly [Sensor, ...Sensor[]]): SensedPart<PowerSupply> {

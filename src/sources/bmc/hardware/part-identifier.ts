@@ -1,5 +1,3 @@
-import { groupBy } from '../../../engine/list-at.ts';
-
 export interface PartName {
   readonly name: string;
   readonly id: string;
@@ -62,8 +60,8 @@ export class PartIdentifier {
   identifyParts<T extends Part>(listed: readonly T[]): T[] {
     // These ids are released. For IPMI, they only have a counter if the name is the same too.
     const parts = withUniqueIds(listed, ({ kind, name, sensorNumber }) => (sensorNumber ? `${kind} ${name}` : kind));
-    const byId = groupBy(parts, ({ id, kind }) => `${kind} ${id}`);
-    const byName = groupBy(parts, ({ kind, name }) => `${kind} ${name}`);
+    const byId = Map.groupBy(parts, ({ id, kind }) => `${kind} ${id}`);
+    const byName = Map.groupBy(parts, ({ kind, name }) => `${kind} ${name}`);
     const identified = parts.map((part) => {
       const { formerly, kind, sensorNumber } = part;
       if (kind === 'firmware') return part;
@@ -81,8 +79,8 @@ export class PartIdentifier {
 
   /** Sensors keep their names, because their metrics have the number too. Returns one entry for each sensor. */
   identifySensors(sensors: readonly NumberedSensor[]): SensorIdentity[] {
-    const byName = groupBy(sensors, ({ name }) => name);
-    const byNumber = groupBy(sensors, ({ number }) => number);
+    const byName = Map.groupBy(sensors, ({ name }) => name);
+    const byNumber = Map.groupBy(sensors, ({ number }) => number);
     return sensors.map((sensor) => {
       const { entity = '', isFan, name, number } = sensor;
       const namesakes = byName.get(name) ?? [];

@@ -1,5 +1,4 @@
 import { SourceError } from '../../../engine/errors.ts';
-import { groupBy } from '../../../engine/list-at.ts';
 import { type Emit, emitKnown, gauge } from '../../../engine/metric.ts';
 import { readCommands } from '../../../protocols/ceph-monitor/commands.ts';
 import { type CephSettings, memberOf } from '../config.ts';
@@ -104,7 +103,7 @@ function emitDaemons(emit: Emit, { answers }: MonitorData, config: CephSettings)
     emit(mdsState, { mds: name, member, filesystem, state }, 1);
   }
   for (const { name, ranks } of answers.filesystems?.fileSystems ?? []) emit(maxMds, { filesystem: name }, ranks);
-  for (const [daemon, all] of groupBy(answers.crashes ?? [], (crash) => crash.daemon))
+  for (const [daemon, all] of Map.groupBy(answers.crashes ?? [], (crash) => crash.daemon))
     emit(crashes, { daemon }, all.length);
   for (const { daemons, host, wearRatio } of answers.devices ?? []) {
     for (const daemon of daemons) emitKnown(emit, wear, { daemon, member: memberOf(config, host) }, wearRatio);

@@ -1,6 +1,5 @@
 import type { Clock } from '../../../engine/clock.ts';
 import { codeOf, describeError } from '../../../engine/errors.ts';
-import { groupBy } from '../../../engine/list-at.ts';
 import { DAY_MS } from '../../../engine/units.ts';
 import type { Cluster } from '../../../protocols/ceph/manager/cluster.ts';
 import type { DeviceHealth } from '../../../protocols/ceph-monitor/answers/device-health.ts';
@@ -39,7 +38,7 @@ export class DeviceReader {
 
   list(answers: MonitorData['answers'] | undefined, { diskLabels, health }: Cluster): readonly Device[] {
     this.#answers = { ...this.#answers, ...answers };
-    const byId = groupBy(listDevices(this.#answers, diskLabels), ({ id }) => id);
+    const byId = Map.groupBy(listDevices(this.#answers, diskLabels), ({ id }) => id);
     const client = this.#client;
     // The command needs a manager, and hangs in it while reads are paused.
     if (client && answers?.devices && !health.flags.get('pauserd'))
@@ -114,7 +113,7 @@ function listDevices(
   );
   const listed = new Map(devices.map((device) => [device.id, device]));
   const uses = [...described, ...others].filter((use) => isDrive({ ...use, model: use.id }));
-  return [...groupBy(uses, ({ host, id }) => `${host} ${id}`).values()].flatMap((same) =>
+  return [...Map.groupBy(uses, ({ host, id }) => `${host} ${id}`).values()].flatMap((same) =>
     same.slice(0, 1).map(({ daemon: _, ...device }) => {
       const { failsByMs, wearRatio } = listed.get(device.id) ?? {};
       const daemons = [...new Set(same.map(({ daemon }) => daemon))];

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../engine/list-at.ts';
 import type { CephSettings } from '../config.ts';
 import { memberOf } from '../config.ts';
 import type { CephFacts } from '../facts.ts';
@@ -10,7 +9,7 @@ const MAX_LINES = 500;
 export function readLogFacts({ answers }: MonitorData, config: CephSettings): Partial<CephFacts> {
   const { crashes = [], log, mgrMetadata, osdMap } = answers;
   const all = [...crashes, ...(log?.lines ?? [])];
-  const newest = [...groupBy(all, ({ level }) => level).values()].flatMap((lines) => lines.slice(-MAX_LINES));
+  const newest = [...Map.groupBy(all, ({ level }) => level).values()].flatMap((lines) => lines.slice(-MAX_LINES));
   // A manager mounts CephFS for its modules, and leaves these sessions behind when it restarts.
   const evictions = log?.evictions.filter(({ user = '' }) => !mgrMetadata?.has(user));
   return {

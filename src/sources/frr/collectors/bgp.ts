@@ -1,5 +1,4 @@
 import { yieldIfNeeded } from '../../../engine/event-loop.ts';
-import { listAt } from '../../../engine/list-at.ts';
 import { merge } from '../../../engine/merge.ts';
 import { counter, type Emit, emitKnown, emitState, emitValues, gauge } from '../../../engine/metric.ts';
 import type { FrrFacts } from '../facts.ts';
@@ -149,7 +148,7 @@ export const bgp: FrrCollector = {
 function listInstances({ families }: BgpView): FrrFacts['bgpInstances'] {
   const byVrf = new Map<string, string[]>();
   for (const { family, instances } of families)
-    for (const { vrf } of instances) listAt(byVrf, vrf).push(familyName(family));
+    for (const { vrf } of instances) byVrf.getOrInsert(vrf, []).push(familyName(family));
   return Array.from(byVrf, ([vrf, names]) => ({ vrf, families: names }));
 }
 

@@ -1,5 +1,4 @@
 import { isIPv6 } from 'node:net';
-import { listAt } from '../../../engine/list-at.ts';
 import { merge } from '../../../engine/merge.ts';
 import { type Afi, afis } from '../../../protocols/vty/commands.ts';
 import type { FrrConfig } from '../config.ts';
@@ -88,7 +87,7 @@ export function findExpectedFamilies(
   const nameOf = ({ family, id }: Negotiation) => `${id} ${familyName(family)}`;
   const familiesByPeer = new Map<string, string[]>();
   for (const entry of entries) {
-    listAt(familiesByPeer, entry.id).push(nameOf(entry));
+    familiesByPeer.getOrInsert(entry.id, []).push(nameOf(entry));
     if (entry.isNegotiated) everNegotiated.add(nameOf(entry));
   }
   return (entry) => {

@@ -1,4 +1,3 @@
-import { listAt } from '../../../engine/list-at.ts';
 import { maxAge } from '../../../protocols/lxd/ages.ts';
 import type { Instance } from '../../../protocols/lxd/api.ts';
 import type { LxdMember } from '../../../protocols/lxd/member.ts';
@@ -17,7 +16,7 @@ export function expectedPorts(
       const port = config?.[`volatile.${device}.host_name`];
       if (!port || !parent) continue;
       const type = nictype ?? types.get(`${project}/${parent}`) ?? types.get(`default/${parent}`);
-      if (type === 'bridge' || type === 'bridged') listAt(ports, parent).push(port);
+      if (type === 'bridge' || type === 'bridged') ports.getOrInsert(parent, []).push(port);
     }
   }
   return ports;

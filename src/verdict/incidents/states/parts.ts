@@ -1,6 +1,5 @@
 import type { DatedFinding } from '../../../checks/framework/finding.ts';
 import type { FactsView } from '../../../engine/insight.ts';
-import { listAt } from '../../../engine/list-at.ts';
 import { isRunning } from '../../../model/cluster-view.ts';
 import { drivesByMember, thingsOfDrive } from '../../../model/hardware/drives/drives.ts';
 import { instancesByName } from '../../../model/instances/index-of-instances.ts';
@@ -77,7 +76,7 @@ export function indexServiceFaults(
     for (const name of instancesBehind(finding)) {
       const instance = instancesByName(facts).get(name);
       if (instance && isRunning({ state: instance.lastKnownState ?? instance.state }))
-        listAt(index, instanceThing(instance).id).push(finding);
+        index.getOrInsert(instanceThing(instance).id, []).push(finding);
     }
   return index;
 }

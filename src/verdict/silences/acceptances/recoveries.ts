@@ -1,6 +1,5 @@
 import type { CheckInput } from '../../../checks/framework/check.ts';
 import { type DatedFinding, findingKey } from '../../../checks/framework/finding.ts';
-import { groupBy } from '../../../engine/list-at.ts';
 import { MINUTE_MS } from '../../../engine/units.ts';
 import { opaqueThing, type Thing } from '../../../model/things.ts';
 import { timing } from '../../../model/timing.ts';
@@ -37,7 +36,7 @@ export function listRecovered(
   verdict: Verdict,
 ): ReadonlySet<string> {
   const watched = listWatched(verdict);
-  const byThing = groupBy(watched.length > 0 ? allFindingsOf(verdict) : [], ({ thing }) => thing);
+  const byThing = Map.groupBy(watched.length > 0 ? allFindingsOf(verdict) : [], ({ thing }) => thing);
   const isOver = (acceptance: Acceptance): boolean => {
     const { healthyMs = 0, subject } = recoveries.get(findingKey(acceptance)) ?? {};
     if (acceptance.endsAfterRecovery) return healthyMs >= timing.silence.endAfterHealthy;

@@ -1,5 +1,4 @@
 import type { CheckInput, WatchedTarget } from '../../../checks/framework/check.ts';
-import { groupBy } from '../../../engine/list-at.ts';
 import { listMissingHostValues } from '../../../model/watching/not-verified/node-exporter.ts';
 import type { Feature } from '../../../model/watching/not-verified/setup.ts';
 import { listNotVerified } from '../../../model/watching/not-verified.ts';
@@ -44,7 +43,7 @@ const featuresIn = (state: Feature['state'], { setup }: CheckInput): readonly Fe
 
 /** Names every disabled collector, because checks can read its facts without declaring it. */
 const listSwitchedOff = (input: CheckInput, index: FaultIndex): readonly Gap[] =>
-  [...groupBy(featuresIn('off', input), ({ source }) => source)].map(([source, features]) => {
+  [...Map.groupBy(featuresIn('off', input), ({ source }) => source)].map(([source, features]) => {
     const names = enumerateAll(features.map(({ name }) => `\`${name}\``));
     const isInsight = source === 'insights';
     return {
@@ -58,7 +57,7 @@ const listSwitchedOff = (input: CheckInput, index: FaultIndex): readonly Gap[] =
 
 /** An idle collector is often an optional second way to a value, so it only counts for faults without another one. */
 const listIdle = (input: CheckInput, index: FaultIndex, others: readonly Gap[]): readonly Gap[] =>
-  [...groupBy(featuresIn('idle', input), ({ source }) => source)].map(([source, idle]) => {
+  [...Map.groupBy(featuresIn('idle', input), ({ source }) => source)].map(([source, idle]) => {
     const running = featuresIn('on', input).filter((feature) => feature.source === source);
     const covered = new Set([...running.flatMap(index.ofFeature), ...others.flatMap(({ faults }) => faults)]);
     const lostWith = (feature: Feature) => index.ofFeature(feature).filter((fault) => !covered.has(fault));
@@ -89,7 +88,7 @@ function listRefused(input: CheckInput, index: FaultIndex): readonly Gap[] {
       .filter((feature) => feature.source === source && collectors.includes(feature.name))
       .flatMap(index.ofFeature);
   return [
-    ...[...groupBy(refusing, ({ source }) => source)].map(([source, group]) => {
+    ...[...Map.groupBy(refusing, ({ source }) => source)].map(([source, group]) => {
       const collectors = group.flatMap(listUnexpected);
       return {
         source,
