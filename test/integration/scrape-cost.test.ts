@@ -1,16 +1,21 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { createRequire } from 'node:module';
 import { expect, onTestFinished, test } from 'vitest';
 import { type DemoRack, startDemoRack } from '../../src/demo/index.ts';
 import { failuresOf } from '../demo/watch.ts';
+import { startCallCounter } from '../support/call-counter.ts';
 import { finish, passTimeTo, startSimulatedTime, stopSimulatedTime } from '../support/scenarios/simulated-time.ts';
 import { temporaryFile } from '../support/temporary.ts';
-import { startCallCounter } from '../support/work/calls.ts';
 
 const INTERVAL_MS = 15_000;
 /** The first reads fetch what rackwatch keeps, such as the sensor records of BMCs. */
 const WARM_UP_SCRAPES = 4;
 /** Five minutes, in which each slow read occurs once. */
 const SCRAPES = 20;
+
+/** Means for one scrape, a few percent above the measured counts. Unlike CPU time, they don't depend on the machine. */
+const MAX_CALLS = 1_200_000;
+const MAX_REQUESTS = 62;
 
 const dist = new URL('../../dist/', import.meta.url);
 
@@ -31,8 +36,7 @@ function startRackwatch({ insights: insightSettings, sources: sourceSettings }: 
   return { app, server: buildServer(app) };
 }
 
-// The work budget has the limit for `callsPerScrape`.
-test('counts the function calls in a scrape of the healthy reference cluster', async () => {
+test('a scrape of the healthy reference cluster stays within its limits for function calls and HTTP requests', async () => {
   startSimulatedTime();
   const counter = await startCallCounter(dist);
   const rack = await startDemoRack();
@@ -54,9 +58,13 @@ test('counts the function calls in a scrape of the healthy reference cluster', a
 
   await scrape(WARM_UP_SCRAPES);
   await counter.take();
-  await scrape(SCRAPES);
-  simulatedWork.callsPerScrape = Math.round((await counter.take()) / SCRAPES);
+  let requests = 0;
+  const countRequest = () => requests++;
+  subscribe('http.server.request.start', countRequest);
+  await scrape(SCRAPES).finally(() => unsubscribe('http.server.request.start', countRequest));
 
+  expect.soft((await counter.take()) / SCRAPES).toBeLessThanOrEqual(MAX_CALLS);
+  expect.soft(requests / SCRAPES).toBeLessThanOrEqual(MAX_REQUESTS);
   // A scrape that reads less would look cheap.
   expect(failuresOf(app)).toEqual([]);
   expect((await finish(server.inject('/api/verdict'))).json()).toMatchObject({ state: 'ok' });

@@ -1,7 +1,5 @@
 import type { Reporter, SerializedError, TestCase, TestModule } from 'vitest/node';
 import { seed } from '../seed.ts';
-import { checkBudget } from '../work/check.ts';
-import { kindsOfWork } from '../work/counts.ts';
 import { explainSkippedLabs } from './skipped-labs.ts';
 
 /** Cheaper and quicker files are only counted in the sum of their area. */
@@ -11,12 +9,9 @@ const CAUSE_LENGTH = 3000;
 
 /**
  * Prints a final line with the totals: `N passed, N failed`, and `, N skipped` if there are any. Before it, lists the
- * cost of each file, skipped labs with the reason, and the seed of the property tests. A file that is outside of its
- * work budget counts as a failure.
+ * cost of each file, skipped labs with the reason, and the seed of the property tests.
  */
 export default class TotalsReporter implements Reporter {
-  readonly #budgetFailures: string[] = [];
-
   /** Vitest only gives the causes at the end, which can be an hour later. */
   onTestModuleEnd(module: TestModule): void {
     const errors = [
@@ -25,8 +20,6 @@ export default class TotalsReporter implements Reporter {
     ];
     for (const { diff = '', message, stack = message } of errors)
       console.log(`Failure in ${module.relativeModuleId}: ${stack}\n${diff}`.slice(0, CAUSE_LENGTH));
-    const failure = checkBudget(module);
-    if (failure) this.#budgetFailures.push(failure);
   }
 
   onTestRunEnd(modules: readonly TestModule[], unhandled: readonly SerializedError[]): void {
@@ -36,10 +29,8 @@ export default class TotalsReporter implements Reporter {
       ...listCpuTimes(modules),
       ...explainSkippedLabs(suites),
       `Property tests: RACKWATCH_SEED=${seed}`,
-      ...this.#budgetFailures,
-      countTests(modules, unhandled.length + this.#budgetFailures.length),
+      countTests(modules, unhandled.length),
     ];
-    if (this.#budgetFailures.length > 0) process.exitCode = 1;
     // At exit, so that it is printed after the summaries of other reporters.
     process.on('exit', () => console.log(lines.join('\n')));
   }
@@ -63,18 +54,14 @@ function countTests(modules: readonly TestModule[], otherFailures: number): stri
 /** The most expensive files come last, where the output ends. */
 function listCosts(modules: readonly TestModule[]): readonly string[] {
   const formatRow = (cells: readonly string[], name: string) =>
-    `${cells.map((cell) => cell.padStart(15)).join('')}  ${name}`;
+    `${cells.map((cell) => cell.padStart(8)).join('')}  ${name}`;
   const rows = modules
     .filter((module) => cpuSecondsOf(module) >= MIN_LISTED_CPU_SECONDS || secondsOf(module) >= MIN_LISTED_WALL_SECONDS)
     .sort((a, b) => cpuSecondsOf(a) - cpuSecondsOf(b))
-    .map((module) => {
-      const counts = kindsOfWork.map((kind) => String(module.meta().work?.[kind] || ''));
-      return formatRow(
-        [cpuSecondsOf(module).toFixed(1), secondsOf(module).toFixed(1), ...counts],
-        module.relativeModuleId,
-      );
-    });
-  return rows.length === 0 ? [] : [formatRow(['CPU s', 'wall s', ...kindsOfWork], 'file'), ...rows, ''];
+    .map((module) =>
+      formatRow([cpuSecondsOf(module).toFixed(1), secondsOf(module).toFixed(1)], module.relativeModuleId),
+    );
+  return rows.length === 0 ? [] : [formatRow(['CPU s', 'wall s'], 'file'), ...rows, ''];
 }
 
 const cpuSecondsOf = (module: TestModule): number => module.meta().cpuSeconds ?? 0;
