@@ -117,7 +117,7 @@ const definitions = {
     help: 'print the alert rules for Prometheus, the Prometheus operator or a mixin',
     extraHelp:
       'With --config, it uses the thresholds from that file, and omits the rules for sources that you have not configured.',
-    optionNames: ['config', 'format', 'cluster-label', 'runbooks', 'dashboards', 'set'],
+    optionNames: ['config', 'format', 'cluster-label', 'runbooks', 'dashboards'],
   },
   rehearse: {
     help: 'send a test alert and its recovery to Alertmanager, and list who was notified',

@@ -92,12 +92,6 @@ export const options = {
   },
   runbooks: { type: 'string', value: 'URL', help: 'base URL of the runbooks' },
   dashboards: { type: 'string', value: 'URL', help: 'Grafana base URL' },
-  set: {
-    type: 'string',
-    multiple: true,
-    value: 'NAME=VALUE',
-    help: 'set an alert threshold (CephOsdNearlyFull=0.75) or duration (CephOsdNearlyFull.for=1h); can be repeated',
-  },
   prometheus: {
     type: 'string',
     value: 'URL',

@@ -1,10 +1,9 @@
-import { createLimits, limitsByKey } from '../checks/framework/limits.ts';
+import { createLimits } from '../checks/framework/limits.ts';
 import { renderRuleFiles } from '../rules/render.ts';
 import { groupsOf, type RuleFile } from '../rules/rule.ts';
 import { toPrometheusRule, toYaml } from '../rules/yaml.ts';
 import { limitsNotice, withComments } from './alerts/comments.ts';
-import { fillInLimits, readFrozenExpressions, withFrozenRecordings } from './alerts/legacy-rules.ts';
-import { parseLimitOptions } from './alerts/limit-options.ts';
+import { withFrozenRecordings } from './alerts/legacy-rules.ts';
 import type { CliOptions } from './options.ts';
 
 const notice = [
@@ -47,18 +46,10 @@ export async function rules(options: CliOptions): Promise<number> {
   if (clusterLabel !== undefined && !/^[a-zA-Z_]\w*$/.test(clusterLabel))
     throw new Error(`--cluster-label ${clusterLabel}: not a valid label name`);
   const config = options.config === undefined ? undefined : await readConfig(options.config);
-  const changes = parseLimitOptions(options.set ?? []);
-  const limits = createLimits({ ...config?.limits, ...changes });
-  const changed = Object.keys(changes)
-    .filter((key) => limitsByKey.has(key))
-    .map((key) => key.split('.')[0]);
-  // rackwatch does not know these thresholds, so PromQL has to apply them.
-  const frozen = [...readFrozenExpressions()].filter(([name]) => changed.includes(name));
-  const expressions = new Map(frozen.map(([name, expr]) => [name, fillInLimits(expr, limits, clusterLabel)]));
-  const settings = { ...config?.settings, limits, clusterLabel, dashboards, runbooks, expressions };
-  const ownLimits = createLimits(config?.limits ?? {});
+  const limits = createLimits(config?.limits ?? {});
+  const settings = { ...config?.settings, limits, clusterLabel, dashboards, runbooks };
   const files = withFrozenRecordings(renderRuleFiles(settings), settings);
-  const text = format(files.map((file) => withComments(file, { limits, ownLimits, expressions })));
+  const text = format(files.map((file) => withComments(file, { limits })));
   await new Promise((resolve) => process.stdout.write(text, resolve));
   return 0;
 }

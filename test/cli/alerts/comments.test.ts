@@ -30,12 +30,3 @@ test.each([
 ])('the comment follows the limit %s', async (limit, expected) => {
   expect(await printComment(limit.replace(/\W.*/, ''), limit)).toMatch(expected);
 });
-
-test.each([
-  ['CephOsdNearlyFull=0.7', /more than 70 % full.*Threshold: 0.7\. .* decides instead of rackwatch/],
-  ['HostDiskNearlyFull=0.8', /Threshold: 0.8 in the PromQL, but rackwatch applies 0.9/],
-  ['InstanceDown.for=2m', /Delay: 2m, or 6m if the stop may have been requested/],
-  ['InstanceAddressLost.for=1m', /Delay: 1m\. /],
-])('the comment considers that rackwatch does not know --set %s', async (setting, expected) => {
-  expect(await printComment(setting.replace(/\W.*/, ''), '', '--set', setting)).toMatch(expected);
-});

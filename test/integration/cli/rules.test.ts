@@ -50,11 +50,13 @@ test('Kubernetes accepts the size of each resource, and the names are different'
 
 test('limits, durations, links and the cluster label can be changed', async () => {
   const links = ['--runbooks', 'https://wiki.example.net/', '--dashboards', 'https://grafana.example.net'];
-  const settings = ['--set', 'CephOsdNearlyFull=0.7', '--set', 'CephOsdNearlyFull.for=1h'];
-  const rules = rulesOf(parse(await print(...links, ...settings, '--cluster-label', 'rack')));
+  const file = temporaryFile('rackwatch.yaml');
+  const limits = 'CephOsdSlow: 0.7, CephOsdNearlyFull.for: 1h';
+  writeFileSync(file, `sources: { ceph: { managers: ["http://127.0.0.1:9283"] } }\nlimits: { ${limits} }\n`);
+  const rules = rulesOf(parse(await print(...links, '--config', file, '--cluster-label', 'rack')));
+  expect(find(rules, 'CephOsdSlow')?.expr).toMatch(/> 0\.7 .* on \(rack\b/s);
   expect(find(rules, 'CephOsdNearlyFull')).toMatchObject({
     for: '1h',
-    expr: expect.stringMatching(/^\(\(rackwatch_scrapes:ceph_osd_used_ratio > 0\.7 .* on \(rack\)/),
     annotations: {
       runbook_url: 'https://wiki.example.net/runbooks/CephOsdNearlyFull.md',
       dashboard_url: expect.stringMatching(
@@ -62,14 +64,15 @@ test('limits, durations, links and the cluster label can be changed', async () =
       ),
     },
   });
-  const unquoted = rules.map(({ expr }) => expr.replaceAll(/"[^"]*"/g, '""')).join('\n');
+  const allRules = rulesOf(parse(await print('--cluster-label', 'rack')));
+  const unquoted = allRules.map(({ expr }) => expr.replaceAll(/"[^"]*"/g, '""')).join('\n');
   expect(unquoted).toMatch(/\bby \(rack\b/);
   expect(unquoted).not.toMatch(/\bcluster\b/);
   // Queries in annotations select the same cluster.
   expect(find(rules, 'CephOsdNearlyFull')?.annotations?.['verdict']).toContain(
     "rackwatch_verdict{rack=%q, part='cluster'",
   );
-  expect(JSON.stringify(rules)).not.toMatch(/\bcluster=%q/);
+  expect(JSON.stringify(allRules)).not.toMatch(/\bcluster=%q/);
   expect(find(rules, 'CephOsdFull')?.expr).toBe(find(shipped, 'CephOsdFull')?.expr);
 });
 
@@ -105,17 +108,6 @@ test.each([
   expect(rules.filter(({ labels }) => labels?.['component'] === 'survival').map(({ alert }) => alert)).toEqual(
     expected,
   );
-});
-
-test.each([
-  ['CephOsdNearlyFul=0.7', 'did you mean CephOsdNearlyFull?'],
-  ['Frobnicate=1', 'alerts with a limit: '],
-  ['CephOsdNearlyFull', 'unknown limit or duration'],
-  ['CephOsdNearlyFull=much', 'not a number'],
-  ['CephOsdNearlyFull.for=long', 'not a duration'],
-])('rejects --set %s', async (setting, reason) => {
-  const { code, stderr, stdout } = await runCommand('rules', '--set', setting);
-  expect([code, stdout, stderr]).toEqual([1, '', expect.stringContaining(reason)]);
 });
 
 test('rehearse needs an existing alert and an Alertmanager that responds', async () => {

@@ -54,21 +54,17 @@ test('no text keeps the default delay of its alert', () => {
 });
 
 describe('rackwatch rules --config', () => {
-  function print(limits: string, ...options: readonly string[]) {
+  function print(limits: string) {
     const file = temporaryFile('rackwatch.yaml');
     writeFileSync(file, `sources: { ceph: { managers: ["http://127.0.0.1:9283"] } }\nlimits: { ${limits} }\n`);
-    return runCommand('rules', '--config', file, ...options);
+    return runCommand('rules', '--config', file);
   }
 
-  test('applies thresholds and delays, and --set overrides them', async () => {
-    const { stdout } = await print(
-      'CephOsdSlow: 0.7, CephOsdFull: 0.8, CephOsdDown.for: 20m',
-      '--set',
-      'CephOsdFull=0.85',
-    );
+  test('applies thresholds and delays', async () => {
+    const { stdout } = await print('CephOsdSlow: 0.7, CephOsdFull: 0.8, CephOsdDown.for: 20m');
     const rules = (parse(stdout) as { groups: RuleGroup[] }).groups.flatMap((group) => group.rules);
     expect(find(rules, 'CephOsdSlow')?.expr).toContain('> 0.7 ');
-    expect(find(rules, 'CephOsdFull')?.expr).toContain('> 0.85 ');
+    expect(find(rules, 'CephOsdFull')?.expr).toBe(find(shipped, 'CephOsdFull')?.expr);
     expect(find(rules, 'CephOsdDown')?.for).toBe('20m');
   });
 
@@ -82,10 +78,5 @@ describe('rackwatch rules --config', () => {
     ['OvnDatabaseSplit: 2', 'has no threshold'],
   ])('refuses %s', async (limits, reason) => {
     expect(await print(limits)).toMatchObject({ code: 1, stdout: '', stderr: expect.stringContaining(reason) });
-  });
-
-  test('--set refuses a threshold that is in no rule', async () => {
-    const { code, stderr } = await print('', '--set', 'HaproxyOldWorkers=9');
-    expect([code, stderr]).toEqual([1, expect.stringContaining('set it under limits:')]);
   });
 });

@@ -26,8 +26,8 @@ describeLab('promtool', () => {
     ['repairs and intended changes cause no false alerts', changes],
   ])('%s', (_, write) => expectCasesToPass(write()));
 
-  test('promtool accepts the rules that rackwatch prints with another cluster label and another limit', async () => {
-    const { stdout } = await rackwatch('rules', '--cluster-label', 'site', '--set', 'CephOsdNearlyFull=0.75');
+  test('promtool accepts the rules that rackwatch prints with another cluster label', async () => {
+    const { stdout } = await rackwatch('rules', '--cluster-label', 'site');
     const path = temporaryFile('printed.yml');
     writeFileSync(path, stdout);
     expect(await runPromtool(['check', 'rules', '--lint=all', '--lint-fatal', path])).toContain('SUCCESS');
