@@ -41,10 +41,6 @@ scrape_configs:
   - job_name: rackwatch
     static_configs:
       - targets: ["127.0.0.1:9947", "127.0.0.1:9948"]
-        labels: { exporter: rackwatch }
-    metric_relabel_configs:
-      - action: labeldrop
-        regex: exporter
 
   # BMCs that are listed under `bmc: fleet:`. Each is a separate target that is scraped through each rackwatch replica.
   # Without a fleet, the lists are empty.

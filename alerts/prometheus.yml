@@ -33,15 +33,10 @@ alerting:
         - targets: ["127.0.0.1:9093"]
 
 scrape_configs:
-  # All rackwatch replicas. The rules use the maximum of their values, and recognise these scrapes by the label `exporter`,
-  # whatever the job is called. The label is only kept on `up` and the other scrape metrics.
+  # All rackwatch replicas. The rules use the maximum of their values, and recognise these scrapes by the job's name.
   - job_name: rackwatch
     static_configs:
       - targets: ["127.0.0.1:9947"]
-        labels: { exporter: rackwatch }
-    metric_relabel_configs:
-      - action: labeldrop
-        regex: exporter
 
   # BMCs under `sources.bmc.fleet` in rackwatch.yaml. Each is a separate target, so that they can be sharded across several
   # Prometheus servers. This job has no targets if `fleet` is not set.

@@ -45,7 +45,7 @@ groups:
       - record: bmc:rackwatch_scrapes:lost
         expr: group by (cluster, member) (last_over_time(bmc_up[5m])) unless on (cluster, member) bmc_up
       - record: bmc:rackwatch_scrapes:down
-        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(bmc:rackwatch_scrapes:down[2m30s]))
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio3m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(bmc:rackwatch_scrapes:down[2m30s]))
       - record: rackwatch_scrapes:foreign_bmc_chassis_power_on
         expr: max without (instance, replica, job) (bmc_chassis_power_on unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_chassis_power_on and on (cluster, member) bmc:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_chassis_power_on[5m]) and on (cluster) bmc:rackwatch_scrapes:down
       # The time zone of rackwatch, also while it is down. See "Times in messages" in alerts/README.md.

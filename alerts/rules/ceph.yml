@@ -55,7 +55,7 @@ groups:
       - record: ceph:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: ceph:rackwatch_scrapes:down
-        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(ceph:rackwatch_scrapes:down[2m30s]))
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio3m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(ceph:rackwatch_scrapes:down[2m30s]))
       - record: rackwatch_scrapes:ceph_flag_set
         expr: max without (instance, replica, job) (rackwatch_ceph_flag_set) or rackwatch_scrapes:ceph_flag_set and on (cluster) ceph:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ceph_flag_set[5m]) and on (cluster) ceph:rackwatch_scrapes:down
       # For writes, the median commit latency of each OSD over four minutes. Idle OSDs report 0 and are omitted. For

@@ -48,7 +48,7 @@ groups:
       - record: haproxy:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: haproxy:rackwatch_scrapes:down
-        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(haproxy:rackwatch_scrapes:down[2m30s]))
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio3m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(haproxy:rackwatch_scrapes:down[2m30s]))
       - record: rackwatch_scrapes:foreign_haproxy_frontend_current_sessions
         expr: max without (instance, replica, job) (haproxy_frontend_current_sessions unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_haproxy_frontend_current_sessions and on (cluster) haproxy:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_haproxy_frontend_current_sessions[5m]) and on (cluster) haproxy:rackwatch_scrapes:down
       - record: rackwatch_scrapes:foreign_haproxy_frontend_limit_sessions

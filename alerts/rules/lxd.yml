@@ -56,7 +56,7 @@ groups:
       - record: lxd:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: lxd:rackwatch_scrapes:down
-        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(lxd:rackwatch_scrapes:down[2m30s]))
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio3m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(lxd:rackwatch_scrapes:down[2m30s]))
       - record: rackwatch_scrapes:member_maintenance
         expr: max without (instance, replica, job) (rackwatch_member_maintenance) or rackwatch_scrapes:member_maintenance and on (cluster) lxd:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:member_maintenance[5m]) and on (cluster) lxd:rackwatch_scrapes:down
       # Faults that `rackwatch accept` has accepted. The last line of an alert excludes them.
@@ -1291,7 +1291,7 @@ groups:
       - record: member:instances_cpu_used:ratio5m
         expr: >-
           (sum by (cluster, member) (member_project_name:cpu_seconds:rate5m) or 0 * max by (cluster, member) (rackwatch_member_reachable) unless on (cluster, member) {__name__=~"(lxd|incus)_procs_total", type="virtual-machine"} == 0)
-          / max by (cluster, member) ({__name__=~"(lxd|incus)_cluster_member_cpus"})
+          / max by (cluster, member) (rackwatch_member_cpus)
           and on (cluster, member) rackwatch_member_reachable == 1
   - name: memory
     rules:
@@ -1300,7 +1300,7 @@ groups:
       - record: member:memory_used:bytes
         expr: >-
           max by (cluster, member) (rackwatch_member_memory_used_bytes)
-          or max by (cluster, member) ({__name__=~"(lxd|incus)_cluster_member_memory_used_bytes"})
+          or max by (cluster, member) (rackwatch_member_memory_used_upper_bound_bytes)
           or max by (cluster, member) (node_memory_MemTotal_bytes{member!=""} - node_memory_MemAvailable_bytes
           - (clamp_min(node_zfs_arc_size - node_zfs_arc_c_min, 0) or 0 * node_memory_MemTotal_bytes))
       # Lacks virtual machines without an agent. A member without running instances has the value 0.

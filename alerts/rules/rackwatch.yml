@@ -72,7 +72,7 @@ groups:
       - record: rackwatch:rackwatch_scrapes:lost
         expr: group by (cluster) (last_over_time({__name__=~"rackwatch_build_info|rackwatch_target_up"}[5m])) unless on (cluster) {__name__=~"rackwatch_build_info|rackwatch_target_up"}
       - record: rackwatch:rackwatch_scrapes:down
-        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(rackwatch:rackwatch_scrapes:down[2m30s]))
+        expr: max by (cluster) (up{exporter="rackwatch"} or up{job="rackwatch"} or up and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio3m) == 0 unless on (cluster) (last_over_time(rackwatch_build_info[6m]) or last_over_time(rackwatch:rackwatch_scrapes:down[2m30s]))
       - record: rackwatch_scrapes:foreign_bmc_up
         expr: max without (instance, replica, job) (bmc_up unless on (cluster, job, instance) rackwatch_replica_rank) or rackwatch_scrapes:foreign_bmc_up and on (cluster) rackwatch:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:foreign_bmc_up[5m]) and on (cluster) rackwatch:rackwatch_scrapes:down
       - record: rackwatch_scrapes:collector_repeated_series
@@ -99,17 +99,16 @@ groups:
           max without (instance, replica, job, alias, urgency, check, title, action, hint, affected, since, until, end_reason) (label_replace(instance:rackwatch_outage_info:speaker{until=""}, "severity", "$1", "urgency", "(.+)")),
           "instance", "$1", "outage", "(.+)")
           unless on (cluster, outage) outage:rackwatch_outage_info:announced{severity="critical"}
-      # A scrape target counts as rackwatch if it has the label `exporter: rackwatch` from prometheus.yml, if its job
-      # is called rackwatch, or if it has responded as one within the last day. The window is three minutes, but the
-      # name keeps its released suffix `2m`.
-      - record: instance:rackwatch_scrapes:success_ratio2m
+      # A scrape target counts as rackwatch if its job is called rackwatch, if it has the label `exporter: rackwatch`,
+      # or if it has responded as one within the last day.
+      - record: instance:rackwatch_scrapes:success_ratio3m
         expr: >-
           avg_over_time(up{exporter="rackwatch"}[3m]) or avg_over_time(up{job="rackwatch"}[3m])
           or avg_over_time(up[3m]) and on (cluster, job, instance) (last_over_time(rackwatch_build_info[10m]) or instance:rackwatch_build_info:seen1d)
       - record: instance:rackwatch_scrapes:success_ratio15m
         expr: >-
           avg_over_time(up{exporter="rackwatch"}[15m]) or avg_over_time(up{job="rackwatch"}[15m])
-          or avg_over_time(up[15m]) and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio2m
+          or avg_over_time(up[15m]) and on (cluster, job, instance) instance:rackwatch_scrapes:success_ratio3m
       - record: rackwatch_scrapes:without_alerts
         expr: >-
           group by (cluster) (rackwatch_build_info unless on (cluster) rackwatch_replica_rank
@@ -617,7 +616,7 @@ groups:
       # Aggregated over replicas, because one that responds is sufficient. The threshold is 25 %: an occasional
       # successful scrape is not enough to monitor the cluster, and a restart fails only two to four scrapes.
       - alert: RackwatchDown
-        expr: max by (cluster) (instance:rackwatch_scrapes:success_ratio2m) < 0.25
+        expr: max by (cluster) (instance:rackwatch_scrapes:success_ratio3m) < 0.25
         for: 1m # with the three minutes of the average, this is over twice the duration of a restart
         keep_firing_for: 5m
         labels: { severity: critical, component: rackwatch }
@@ -667,7 +666,7 @@ groups:
       # Threshold: 0.25. Key: RackwatchReplicaDown
       # Per replica, because RackwatchDown covers the loss of all replicas.
       - alert: RackwatchReplicaDown
-        expr: instance:rackwatch_scrapes:success_ratio2m < 0.25
+        expr: instance:rackwatch_scrapes:success_ratio3m < 0.25
         for: 10m # the host of the replica may be rebooting
         keep_firing_for: 5m
         labels: { severity: info, component: rackwatch, maintenance: expected }
@@ -727,7 +726,7 @@ groups:
       # Delay: none. Key: RackwatchFaultCaught.for
       # Per replica, because each process has its own log.
       - alert: RackwatchFaultCaught
-        expr: sum without (replica) (increase(rackwatch_faults_total[1h])) > 0
+        expr: sum without (replica) (increase(rackwatch_uncaught_errors_total[1h])) > 0
         labels: { severity: info, component: rackwatch }
         annotations:
           summary: rackwatch has a bug, and continues

@@ -191,9 +191,9 @@ tests:
   - name: RackwatchFaultCaught
     interval: 1m
     input_series:
-      - series: 'rackwatch_faults_total{instance="a:9947"}'
+      - series: 'rackwatch_uncaught_errors_total{instance="a:9947"}'
         values: '0x9 1x70 2x40'
-      - series: 'rackwatch_faults_total{instance="b:9947"}'
+      - series: 'rackwatch_uncaught_errors_total{instance="b:9947"}'
         values: '0x120'
       - series: 'rackwatch_member_maintenance{member="abydos"}'
         values: '0x59 1x61'

@@ -6,6 +6,7 @@ import { DAY_MS, WEEK_MS } from '../engine/units.ts';
 import type { Period } from './calendar.ts';
 import { disk, isNotFound, readBytes } from './disk.ts';
 import { archiveFile, createArchive } from './folder.ts';
+import { parseStoredJson } from './stored-json.ts';
 
 const ALWAYS: Period = { fromMs: 0, toMs: Number.POSITIVE_INFINITY };
 /** 13 months. */
@@ -36,7 +37,7 @@ function parseLine(line: Buffer): unknown {
   const start = line.indexOf(0x5b);
   const json = line.subarray(start + '["01234567",'.length, line.lastIndexOf(0x5d));
   const isIntact = json.length > 0 && line.toString('latin1', start + 2, start + 10) === checksumOf(json);
-  return isIntact ? JSON.parse(json.toString()) : undefined;
+  return isIntact ? parseStoredJson(json.toString()) : undefined;
 }
 
 interface Pending {

@@ -7,7 +7,7 @@ const familyPattern = z.string().regex(/^[a-zA-Z0-9_:*]+$/, 'not a metric name; 
 
 /** Keys that all sources have in common. `configSchema` adds them to the keys of each source. */
 export const targetSettings = (
-  collectors: readonly { name: string; help: string }[],
+  collectors: readonly { name: string; help: string; isOptIn?: boolean }[],
   { min_age = '5s', timeout = '9s', stale_after = '3m' }: SettingDefaults = {},
 ) => ({
   min_age: duration()
@@ -31,8 +31,10 @@ export const targetSettings = (
   drop_families: z.array(familyPattern).optional().describe('Metrics to drop: `["lxd_filesystem_*"]`.'),
   collectors: z
     .strictObject(
-      Object.fromEntries(collectors.map(({ name, help }) => [name, z.boolean().default(true).describe(help)] as const)),
+      Object.fromEntries(
+        collectors.map(({ name, help, isOptIn }) => [name, z.boolean().default(!isOptIn).describe(help)] as const),
+      ),
     )
     .prefault({})
-    .describe('Disable a collector with `name: false`.'),
+    .describe('Disable a collector with `name: false`, or enable it with `name: true`.'),
 });

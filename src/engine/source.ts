@@ -55,6 +55,8 @@ export interface Collector<Client, Facts extends object, Config = unknown> {
   readonly entryKeys?: EntryKeys<Facts>;
   /** False if the collector succeeds even when the target is down, for example to report the outage. Default: true. */
   readonly provesReachable?: boolean;
+  /** If true, the collector only runs if the configuration enables it. Nothing in rackwatch may depend on it. */
+  readonly isOptIn?: boolean;
   /** Returns false if there is nothing to read. The collector is then skipped, and cannot mark a dead target as up. */
   isNeeded?(config: Config): boolean;
   collect(input: CollectInput<Client, Config>): Promise<Partial<Facts> | undefined>;

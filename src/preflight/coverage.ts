@@ -40,7 +40,14 @@ const neededLists: ReadonlySet<string> = new Set([
 const neededIfAllowed: readonly string[] = ['local-storage', 'local-networks'];
 
 /** The last values of any other collector may be the basis of a yes. */
-const unusedCollectors: readonly string[] = ['images', 'certificates', 'buckets', 'volumes', 'software', 'truths'];
+const unusedCollectors: readonly string[] = [
+  'images',
+  'certificates',
+  'buckets',
+  'volumes',
+  'software',
+  'monitor-data',
+];
 
 /** The sources that a yes depends on. */
 const neededSources: readonly string[] = Object.keys(neededCollectors);

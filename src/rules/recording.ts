@@ -1,4 +1,4 @@
-import { lxdOrIncus, recorded } from '../checks/framework/recordings.ts';
+import { recorded } from '../checks/framework/recordings.ts';
 import { cluster, promql } from '../checks/framework/template.ts';
 import type { RecordingFile } from './files.ts';
 
@@ -62,7 +62,7 @@ export const dashboardRecordings: Readonly<Record<string, RecordingFile['groups'
           'member:instances_cpu_used:ratio5m',
           promql`
             (sum by (${cluster}, member) (member_project_name:cpu_seconds:rate5m) or ${idleMembers})
-            / max by (${cluster}, member) (${lxdOrIncus('cluster_member_cpus')})
+            / max by (${cluster}, member) (rackwatch_member_cpus)
             and on (${cluster}, member) rackwatch_member_reachable == 1
           `,
           ['Lacks virtual machines without an agent. A member without running instances has the value 0.'],
@@ -76,7 +76,7 @@ export const dashboardRecordings: Readonly<Record<string, RecordingFile['groups'
           'member:memory_used:bytes',
           promql`
             max by (${cluster}, member) (rackwatch_member_memory_used_bytes)
-            or max by (${cluster}, member) (${lxdOrIncus('cluster_member_memory_used_bytes')})
+            or max by (${cluster}, member) (rackwatch_member_memory_used_upper_bound_bytes)
             or max by (${cluster}, member) (node_memory_MemTotal_bytes{member!=""} - node_memory_MemAvailable_bytes
             - (clamp_min(node_zfs_arc_size - node_zfs_arc_c_min, 0) or 0 * node_memory_MemTotal_bytes))
           `,

@@ -74,7 +74,7 @@ const metrics = {
     help: 'Expiry of a client certificate of rackwatch, named by its configuration key, in seconds since the epoch.',
     labels: ['kind', 'name', 'fingerprint'],
   }),
-  uncaughtErrors: counter('rackwatch_faults_total', {
+  uncaughtErrors: counter('rackwatch_uncaught_errors_total', {
     help: 'Uncaught errors, which are bugs in rackwatch.',
   }),
   droppedLines: counter('rackwatch_log_lines_dropped_total', {

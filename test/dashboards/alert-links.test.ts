@@ -88,7 +88,7 @@ const released = readRules(pathOf('31d271f', 'shipped-rules'));
 
 /** The panel of an alert of findings shows those, or the series that its rule in 0.6.0 has read. */
 function subjectOf(name: string, expr: string): string {
-  if (/^Rackwatch(TooOld|LabelConflict)$/.test(name)) return 'instance:rackwatch_scrapes:success_ratio2m';
+  if (/^Rackwatch(TooOld|LabelConflict)$/.test(name)) return 'instance:rackwatch_scrapes:success_ratio3m';
   if (name === 'MemberMemoryFull') return 'rackwatch_member_memory_total_bytes';
   if (name !== 'Outage' && !faults.some((fault) => fault.name === name && hasFindings(fault))) return expr;
   return released.find(({ alert }) => alert === name)?.expr ?? 'rackwatch_finding';

@@ -42,7 +42,6 @@ test.each([
   const answers = { ...withInstance(container(config, type)), [METRICS]: pageAfter(1) };
   const { values } = await (await watchHost({ release: 'lxd-5.0.2', answers })).read();
   expect(values('rackwatch_instance_cpu_limit_cores')).toEqual(expected);
-  expect(values('instance_cpu_limit')).toEqual(expected);
 });
 
 test('a failed read leaves a gap in the counters instead of a step, and keeps the memory', async () => {

@@ -45,7 +45,7 @@ test('a rule only reads recordings that are evaluated before it, or itself', () 
   expect([...new Set(late)].toSorted()).toEqual([
     'instance:rackwatch_answers:cut_off',
     'instance:rackwatch_replica_rank:speaker',
-    'instance:rackwatch_scrapes:success_ratio2m',
+    'instance:rackwatch_scrapes:success_ratio3m',
     'member:rackwatch_alert:away',
   ]);
 });

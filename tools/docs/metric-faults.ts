@@ -3,8 +3,8 @@
  * and all `_info` metrics. Metrics of Incus are listed with the names of LXD.
  */
 const informativeMetrics = `
-  lxd_cluster_member_role lxd_cluster_member_cpus lxd_cluster_member_load_average lxd_cluster_member_uptime_seconds
-  lxd_instance_cpu_limit lxd_instance_memory_limit_bytes lxd_instance_processes lxd_instance_snapshots
+  lxd_cluster_member_role lxd_cluster_member_load_average lxd_cluster_member_uptime_seconds
+  lxd_instance_processes lxd_instance_snapshots
   lxd_instance_newest_backup_timestamp_seconds lxd_instance_created_timestamp_seconds lxd_instance_last_used_timestamp_seconds
   lxd_volume_size_bytes lxd_volume_newest_backup_timestamp_seconds lxd_volume_snapshots lxd_bucket_limit_bytes
   lxd_project_images lxd_project_images_size_bytes lxd_network_forwards lxd_network_load_balancers lxd_operations_running
@@ -134,7 +134,7 @@ const metricsByAlert = {
   BmcPsuInputLost: 'bmc_psu_input_volts',
   DriveFailing: 'rackwatch_drive_healthy rackwatch_drive_errors',
   DriveTooHot: 'rackwatch_drive_temperature_celsius',
-  DriveWornOut: 'rackwatch_drive_wear_ratio rackwatch_ceph_device_wear_ratio',
+  DriveWornOut: 'rackwatch_drive_wear_ratio',
   DnsTcpFailing: 'dns_tcp_up',
   DnsRecursionFailing: 'dns_recursion_up',
   DnsSignatureExpiring: 'dns_zone_signature_expiry_timestamp_seconds',
@@ -168,8 +168,7 @@ const metricsByAlert = {
   HostCpuSaturated: 'rackwatch_member_cpu_seconds_total',
   SnapshotOverdue: 'lxd_instance_newest_snapshot_timestamp_seconds lxd_volume_newest_snapshot_timestamp_seconds',
   HostOverheating: 'rackwatch_member_temperature_celsius rackwatch_member_temperature_critical_celsius',
-  MemberMemoryFull:
-    'lxd_cluster_member_memory_total_bytes rackwatch_member_memory_used_bytes rackwatch_member_memory_total_bytes',
+  MemberMemoryFull: 'rackwatch_member_memory_used_bytes rackwatch_member_memory_total_bytes',
   StoragePoolNearlyFull: 'lxd_storage_pool_size_bytes lxd_storage_pool_inodes lxd_storage_pool_inodes_used',
   ProjectQuotaNear: 'lxd_project_limit',
   BondLegLost: 'lxd_link_bond_legs_up rackwatch_link_bond_legs_up',

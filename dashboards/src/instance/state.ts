@@ -84,8 +84,8 @@ export const properties = table({
   description: 'Type, operating system and limits.',
   queries: [
     `max by (project, name, kind, os, release) ({__name__=~"(lxd|incus)_instance_info", ${selected}})`,
-    `max by (project, name) ({__name__=~"(lxd|incus)_instance_cpu_limit", ${selected}})`,
-    `max by (project, name) ({__name__=~"(lxd|incus)_instance_memory_limit_bytes", ${selected}})`,
+    `max by (project, name) (rackwatch_instance_cpu_limit_cores{${selected}})`,
+    `max by (project, name) (rackwatch_instance_memory_limit_bytes{${selected}})`,
     `max by (project, name) ({__name__=~"(lxd|incus)_instance_snapshots", ${selected}})`,
   ],
   columns: [

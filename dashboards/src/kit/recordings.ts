@@ -28,7 +28,7 @@ export const computed = (name: string, matchers = ''): string =>
   withMatcher(expand(name), (metric) => joinMatchers(metric.startsWith('node_') ? ofCluster : job, matchers));
 
 /** A condition for `orZero` and `orNoRow`: it has a result while Prometheus evaluates rackwatch.yml, even if rackwatch is down. */
-export const hasRules = `instance:rackwatch_scrapes:success_ratio2m{${ofCluster}}`;
+export const hasRules = `instance:rackwatch_scrapes:success_ratio3m{${ofCluster}}`;
 
 /** Ends the description of a panel that shows alerts. */
 export const ALERTS_NOTE =

@@ -42,7 +42,7 @@ export const certificates = table({
   description:
     'Time until each certificate expires. After the expiry of the cluster certificate, members cannot connect to each other.',
   queries: [
-    `(${certificateExpiry('(lxd|incus|ovn|ceph|rackwatch)', job)} or ${certificateExpiry('(bmc)', ofMembers)}) - time()`,
+    `(${certificateExpiry('(lxd|incus|ovn|rackwatch_ceph|rackwatch)', job)} or ${certificateExpiry('(bmc)', ofMembers)}) - time()`,
   ],
   columns: [
     { field: 'kind', title: 'Kind' },

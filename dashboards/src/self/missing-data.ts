@@ -27,7 +27,7 @@ export const successfulScrapes = graph({
   title: 'Successful scrapes',
   description: 'Share of successful scrapes of each rackwatch.',
   queries: {
-    '{{instance}}, 3 minutes': computed('instance:rackwatch_scrapes:success_ratio2m'),
+    '{{instance}}, 3 minutes': computed('instance:rackwatch_scrapes:success_ratio3m'),
     '{{instance}}, 15 minutes': computed('instance:rackwatch_scrapes:success_ratio15m'),
   },
   unit: 'percentunit',
@@ -55,7 +55,7 @@ export const errorsOfProcess = graph({
     '{{instance}} refused its configuration': `1 - rackwatch_config_last_reload_successful{${job}}`,
     '{{instance}} cannot save its state': `1 - rackwatch_expectations_saved{${job}}`,
     'insight {{insight}} fails': `sum by (insight) (rackwatch_insight_success{${job}} == bool 0) > 0`,
-    '{{instance}} errors': `increase(rackwatch_faults_total{${job}}[1h])`,
+    '{{instance}} errors': `increase(rackwatch_uncaught_errors_total{${job}}[1h])`,
     '{{instance}} log lines lost': `increase(rackwatch_log_lines_dropped_total{${job}}[1h])`,
   },
   count: true,

@@ -26,7 +26,7 @@ export const RANK = 'rackwatch_replica_rank';
 export const onProcess = promql`on (${cluster}, job, instance)`;
 
 /** Recorded by rackwatch.yml, for each target that is a rackwatch. */
-export const SUCCESS_RATIO = 'instance:rackwatch_scrapes:success_ratio2m';
+export const SUCCESS_RATIO = 'instance:rackwatch_scrapes:success_ratio3m';
 
 /** Every successful scrape has one of these series. */
 const scrapedSeries = '{__name__=~"rackwatch_build_info|rackwatch_target_up"}';

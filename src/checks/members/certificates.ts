@@ -77,7 +77,7 @@ const certificateExpiring = defineFault({
   metrics: [
     'lxd_certificate_expiry_timestamp_seconds',
     'ovn_certificate_expiry_timestamp_seconds',
-    'ceph_certificate_expiry_timestamp_seconds',
+    'rackwatch_ceph_certificate_expiry_timestamp_seconds',
     'bmc_certificate_expiry_timestamp_seconds',
   ],
   check: {

@@ -22,7 +22,7 @@ const memberMemoryFull = defineFault({
   stableText: 'the memory of NAME is nearly full',
   inputs: ['host-memory'],
   limit: maxMemoryUsed,
-  metrics: ['lxd_cluster_member_memory_used_bytes'],
+  collectors: ['hosts'],
   check: {
     part: 'members',
     lacksInput: unreadIf(({ name }, input) => mayStillBeFull(name, input)),

@@ -34,7 +34,7 @@ const rackwatchFaultCaught = defineFault({
     component: 'rackwatch',
     severity: 'info',
     comment: ['Per replica, because each process has its own log.'],
-    expr: 'sum without (replica) (increase(rackwatch_faults_total[1h])) > 0',
+    expr: 'sum without (replica) (increase(rackwatch_uncaught_errors_total[1h])) > 0',
     keepFiringFor: false,
     summary: 'rackwatch has a bug, and continues',
     description: template`

@@ -19,13 +19,12 @@ const successRatio = (window: string, others: Text) => promql`
   or avg_over_time(up[${window}]) and ${onProcess} ${others}
 `;
 
-const successRatio2m = recorded(
+const successRatio3m = recorded(
   SUCCESS_RATIO,
   successRatio('3m', promql`(last_over_time(rackwatch_build_info[10m]) or ${formerTargets})`),
   [
-    'A scrape target counts as rackwatch if it has the label `exporter: rackwatch` from prometheus.yml, if its job',
-    'is called rackwatch, or if it has responded as one within the last day. The window is three minutes, but the',
-    'name keeps its released suffix `2m`.',
+    'A scrape target counts as rackwatch if its job is called rackwatch, if it has the label `exporter: rackwatch`,',
+    'or if it has responded as one within the last day.',
   ],
 );
 
@@ -42,7 +41,7 @@ const rackwatchDown = defineFault({
       template`Aggregated over replicas, because one that responds is sufficient. The threshold is ${inPercent(minSuccess)}: an occasional`,
       'successful scrape is not enough to monitor the cluster, and a restart fails only two to four scrapes.',
     ],
-    expr: promql`max by (${cluster}) (${successRatio2m}) < ${minSuccess}`,
+    expr: promql`max by (${cluster}) (${successRatio3m}) < ${minSuccess}`,
     for: ['1m', 'with the three minutes of the average, this is over twice the duration of a restart'],
     summary: 'No scrape of rackwatch succeeds',
     description: template`
@@ -61,7 +60,7 @@ const outageSuccess = ratioLimit(
   'Successful scrapes below which the replica counts as down instead, as a ratio.',
 );
 
-const successRatio15m = recorded('instance:rackwatch_scrapes:success_ratio15m', successRatio('15m', successRatio2m));
+const successRatio15m = recorded('instance:rackwatch_scrapes:success_ratio15m', successRatio('15m', successRatio3m));
 
 const rackwatchScrapesFailing = defineFault({
   name: 'RackwatchScrapesFailing',
@@ -107,7 +106,7 @@ const rackwatchReplicaDown = defineFault({
     component: 'rackwatch',
     severity: 'info',
     comment: ['Per replica, because RackwatchDown covers the loss of all replicas.'],
-    expr: promql`${successRatio2m} < ${minReplicaSuccess}`,
+    expr: promql`${successRatio3m} < ${minReplicaSuccess}`,
     for: ['10m', 'the host of the replica may be rebooting'],
     labels: mutedInMaintenance,
     summary: 'rackwatch at {{ $labels.instance }} is not scraped',

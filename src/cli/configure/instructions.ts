@@ -85,12 +85,6 @@ export function describeAdditions(file: string, config: Config, outcomes: Outcom
   return [
     'Prometheus: copy the rules, add these lines to prometheus.yml, and reload it.',
     `The rules only read series with the label cluster=${JSON.stringify(site.cluster)}. For the alerts of hosts.yml, give it to the node_exporter of your servers.`,
-    ...(config.sources['ceph']
-      ? [
-          "The job drops Ceph's native series ceph_*, because a second copy breaks Ceph's own dashboards and rules. rackwatch's don't need them.",
-          "If no other job scrapes Ceph's managers and you want these series, remove the rule with `action: drop`.",
-        ]
-      : []),
     `  ${sudo}cp -rT ${inFolder('alerts/rules')} ${RULES_FOLDER}`,
     ...(unused.length > 0 ? [`  (cd ${RULES_FOLDER} && ${sudo}rm -f ${unused.join(' ')})`] : []),
     ...(password ? [`  ${sudo}install -m 640 -g prometheus ${inFolder(password)} ${PASSWORD_FILE}`] : []),

@@ -9,7 +9,6 @@ interface Job {
   readonly job_name: string;
   readonly http_sd_configs?: readonly { readonly url: string }[];
   readonly relabel_configs?: readonly object[];
-  readonly metric_relabel_configs?: readonly object[];
 }
 
 interface PrometheusConfig {
@@ -97,18 +96,12 @@ export function renderPrometheus(
   return { path: name, text: toYamlFile(config) };
 }
 
-/**
- * A second copy of the managers' series breaks the joins of Ceph's own rules. Prometheus has no negative match, so the
- * pattern spells out that it spares our `ceph_certificate_*`.
- */
-const dropNativeCeph = { source_labels: ['__name__'], regex: 'ceph_([^c]|c[^e]|ce[^r]).*', action: 'drop' };
-
-/** The job for a Prometheus that may already scrape Ceph. The README has it too. */
+/** The job for a Prometheus that has its own global intervals. The README has it too. */
 export function guestJob(address: string): Job {
   const { global, scrape_configs: jobs } = readPrometheusConfig('prometheus.yml', address);
-  const { job_name, metric_relabel_configs = [], ...keys } = jobs.find((job) => job.job_name === 'rackwatch') as Job;
+  const { job_name, ...keys } = jobs.find((job) => job.job_name === 'rackwatch') as Job;
   const timing = { scrape_interval: global.scrape_interval, scrape_timeout: global.scrape_timeout };
-  return { job_name, ...timing, ...keys, metric_relabel_configs: [...metric_relabel_configs, dropNativeCeph] };
+  return { job_name, ...timing, ...keys };
 }
 
 /** The entries for a Prometheus that also serves others, and may already scrape node_exporter. */

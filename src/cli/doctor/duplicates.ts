@@ -21,7 +21,7 @@ const relayedFamilies = [
     source: 'ceph',
     family: 'ceph_mon_metadata',
     identity: 'ceph_daemon, public_addr',
-    remedy: "That breaks Ceph's own dashboards and alerts. Use the scrape job from the README, which drops ceph_*",
+    remedy: "That breaks Ceph's own dashboards and alerts. Remove `families: true` from sources.ceph.collectors",
   },
   { source: 'lxd', family: 'lxd_procs_total', identity: 'project, name', remedy: SELECT_A_JOB },
   { source: 'incus', family: 'incus_procs_total', identity: 'project, name', remedy: SELECT_A_JOB },

@@ -1,6 +1,7 @@
 import { dirname } from 'node:path';
 import type { z } from 'zod';
 import { disk, isNotFound } from '../../archive/disk.ts';
+import { parseStoredJson } from '../../archive/stored-json.ts';
 import { cleanTexts } from '../../engine/clean-text.ts';
 import { assertWasRead, readStored, readWithSize } from './stored-file.ts';
 import { unreadableName } from './versioned-file.ts';
@@ -19,7 +20,7 @@ export function readIfExists(file: string): string {
 
 export function parseJson(text: string): unknown {
   try {
-    return JSON.parse(text);
+    return parseStoredJson(text);
   } catch {
     return undefined;
   }

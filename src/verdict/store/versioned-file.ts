@@ -1,6 +1,7 @@
 import type { Logger } from 'pino';
 import * as z from 'zod';
 import { disk } from '../../archive/disk.ts';
+import { parseStoredJson } from '../../archive/stored-json.ts';
 import { describeError } from '../../engine/errors.ts';
 import { readStored, unreadFiles } from './stored-file.ts';
 
@@ -9,7 +10,7 @@ const versionSchema = z.object({ version: z.number().default(1) });
 /** Reads a JSON file of version 1. Returns undefined if it does not exist. @throws if it is invalid or newer */
 export function readVersioned<T>(file: string, schema: z.ZodType<T>): T | undefined {
   if (!disk.call('exists', file)) return undefined;
-  const content: unknown = JSON.parse(readStored(file));
+  const content = parseStoredJson(readStored(file));
   const { version } = versionSchema.parse(content);
   if (version !== 1) throw new Error(`it has version ${version}, and this release reads version 1`);
   return schema.parse(content);

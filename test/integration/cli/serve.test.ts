@@ -160,7 +160,7 @@ test.each(['/dev/full', 'closed'])(
     for (let i = 0; i < 3; i++) expect((await fetch(`${url}/metrics`)).status).toBe(200);
     const page = await (await fetch(`${url}/metrics`)).text();
     expect(Number(/^rackwatch_log_lines_dropped_total (.*)$/m.exec(page)?.[1])).toBeGreaterThan(0);
-    expect(page).toContain('rackwatch_faults_total 0\n');
+    expect(page).toContain('rackwatch_uncaught_errors_total 0\n');
     child.kill('SIGTERM');
     expect(await ended).toBe(0);
   },
@@ -174,7 +174,7 @@ test('clients that use all 64 file descriptors do not end the process', async ()
   await until(() => readdirSync(`/proc/${child.pid}/fd`).length >= 60, { what: 'no descriptor is left' });
   for (const socket of crowd) socket.destroy();
   const page = await until(async () => (await fetch(`${url}/metrics`)).text(), { what: 'it answers again' });
-  expect(page).toContain('rackwatch_faults_total 0\n');
+  expect(page).toContain('rackwatch_uncaught_errors_total 0\n');
   child.kill('SIGTERM');
   expect((await ended).code).toBe(0);
 });

@@ -25,7 +25,7 @@ test('rackwatch reads all of a larger rack', async () => {
     const count = (line: RegExp) => page.match(new RegExp(line, 'gm'))?.length ?? 0;
     expect(count(/^rackwatch_collector_success\{.* 0$/)).toBe(0);
     expect(count(/^lxd_instance_info\{/)).toBe(180);
-    expect(count(/^ceph_osd_up\{.* 1\.0$/)).toBe(21);
+    expect(count(/^rackwatch_ceph_osd_up\{.* 1$/)).toBe(21);
     expect(count(/^frr_bgp_peer_info\{router="frr1"/)).toBe(30);
     expect(count(/^bmc_up\{.* 1$/)).toBe(7);
   } finally {

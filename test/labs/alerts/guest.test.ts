@@ -92,11 +92,12 @@ async function startSite(changes: { labels?: object; job?: object }) {
 }
 
 /** The demo with a failed OSD, as rackwatch exports it, and as the jobs in the manuals of LXD and Ceph see it. */
-async function recordCluster() {
+async function recordCluster(cephSettings: object = {}) {
   const rack = await startDemoRack();
   onTestFinished(() => rack.close());
   rack.state.faults.downOsds.add(5);
-  const settings = { sources: rack.sources, insights: rack.insights, links: { cluster: 'home' } };
+  const ceph = { ...(rack.sources['ceph'] as object), ...cephSettings };
+  const settings = { sources: { ...rack.sources, ceph }, insights: rack.insights, links: { cluster: 'home' } };
   const { change, file, folder } = createFolder(settings);
   const { stdout } = await runCommand('configure', '--for', 'existing', '--config', file);
   const { managers } = rack.sources['ceph'] as { managers: string[] };
@@ -126,6 +127,11 @@ async function aimAt(job: typeof readmeJob, page: string, startSeconds: number) 
 }
 
 describeLab('prometheus', () => {
+  test('the job of the README is only a name, its intervals and a target', () => {
+    expect(Object.keys(readmeJob)).toEqual(['job_name', 'scrape_interval', 'scrape_timeout', 'static_configs']);
+    expect(readmeJob.static_configs).toEqual([{ targets: ['10.0.0.20:9947'] }]);
+  });
+
   test.each(['the README', 'configure'])(
     'the job of %s and those of LXD and Ceph do not disturb each other',
     async (origin) => {
@@ -155,11 +161,10 @@ describeLab('prometheus', () => {
     },
   );
 
-  test("doctor names the job whose series of Ceph a job without the README's rule repeats", async () => {
-    const { askDoctor, otherJobs, page } = await recordCluster();
+  test('doctor names the job whose series of Ceph the collector families repeats', async () => {
+    const { askDoctor, otherJobs, page } = await recordCluster({ collectors: { families: true } });
     const start = Math.floor(Date.now() / 1000);
-    const plainJob = await aimAt({ ...readmeJob, metric_relabel_configs: [] }, page, start);
-    const prometheus = await startWith([plainJob, ...(await otherJobs(start))], []);
+    const prometheus = await startWith([await aimAt(readmeJob, page, start), ...(await otherJobs(start))], []);
     expect(await askDoctor(prometheus.url)).toMatchObject([{ source: 'ceph', jobs: ['ceph'] }, { source: 'lxd' }]);
   });
 

@@ -73,7 +73,7 @@ export const worstFault = (): string =>
 export const foreignAlerts = (): string =>
   toTestFile({
     series: {
-      'instance:rackwatch_scrapes:success_ratio2m': '1x10',
+      'instance:rackwatch_scrapes:success_ratio3m': '1x10',
       'ALERTS{alertname="InstanceDown", alertstate="firing", severity="critical", component="lxd", explained="true"}':
         '1x10',
       'ALERTS{alertname="CephOsdDown", alertstate="firing", severity="warning", component="ceph", explained="true"}':

@@ -27,9 +27,6 @@ const schedules = [
 /** No earlier day reaches into its ranges. */
 const oldest = schedules.at(-1) as (typeof schedules)[number];
 
-/** They are only for the dashboards of other projects, and the README's job drops them. */
-const NATIVE_CEPH = /^ceph_.*\n/gm;
-
 const onlyUsed = (page: string): string =>
   page
     .split(/^(?=# HELP )/m)
@@ -80,7 +77,7 @@ describeLab('prometheus', () => {
     const first = Math.ceil(Date.now() / 1000 / 60) * 60;
     for (let at = first; at < first + seconds; at += 60) {
       await passTimeTo(1000 * at);
-      scrapes.push({ at, text: (await demo.scrape()).replaceAll(NATIVE_CEPH, '') });
+      scrapes.push({ at, text: await demo.scrape() });
     }
     return scrapes;
   }

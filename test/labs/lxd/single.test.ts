@@ -30,7 +30,7 @@ describeLab('lxd', () => {
       'a complete page',
       (current) =>
         current.find('rackwatch_collector_success').every(({ value }) => value === 1) &&
-        current.value('lxd_instance_memory_limit_bytes', { name: 'w2' }) !== undefined,
+        current.value('rackwatch_instance_memory_limit_bytes', { name: 'w2' }) !== undefined,
     );
   });
 
@@ -62,12 +62,12 @@ describeLab('lxd', () => {
   });
 
   test("exposes limits in base units, whatever unit LXD's configuration uses", () => {
-    const memoryTotal = page.value('lxd_cluster_member_memory_total_bytes', { member: serverName }) ?? Number.NaN;
-    expect(page.value('lxd_instance_memory_limit_bytes', { name: 'w1' })).toBe(64 * 1024 * 1024);
-    expect(page.value('lxd_instance_memory_limit_bytes', { name: 'w2' })).toBeCloseTo(memoryTotal / 10, 0);
-    expect(page.value('lxd_instance_cpu_limit', { name: 'w1' })).toBe(1);
-    expect(page.value('lxd_instance_cpu_limit', { name: 'w2' })).toBe(2);
-    expect(page.find('lxd_instance_cpu_limit', { name: 'c1' })).toEqual([]);
+    const memoryTotal = page.value('rackwatch_member_memory_total_bytes', { member: serverName }) ?? Number.NaN;
+    expect(page.value('rackwatch_instance_memory_limit_bytes', { name: 'w1' })).toBe(64 * 1024 * 1024);
+    expect(page.value('rackwatch_instance_memory_limit_bytes', { name: 'w2' })).toBeCloseTo(memoryTotal / 10, 0);
+    expect(page.value('rackwatch_instance_cpu_limit_cores', { name: 'w1' })).toBe(1);
+    expect(page.value('rackwatch_instance_cpu_limit_cores', { name: 'w2' })).toBe(2);
+    expect(page.find('rackwatch_instance_cpu_limit_cores', { name: 'c1' })).toEqual([]);
     expect(page.find('lxd_project_limit').map(({ labels, value }) => [labels.project, labels.resource, value])).toEqual(
       [['web', 'containers', 10]],
     );
@@ -164,7 +164,10 @@ describeLab('lxd', () => {
     await lxc('s1', '--project', 'db', 'config', 'device', 'add', 'd1', ...device);
     // The limit shows that rackwatch has read the device too.
     await lxc('s1', '--project', 'db', 'config', 'set', 'd1', 'limits.cpu=1');
-    await rackwatch.scrapeUntil('d1 is read', (read) => read.find('lxd_instance_cpu_limit', { name: 'd1' }).length > 0);
+    await rackwatch.scrapeUntil(
+      'd1 is read',
+      (read) => read.find('rackwatch_instance_cpu_limit_cores', { name: 'd1' }).length > 0,
+    );
     await lxc('s1', '--project', 'web', 'stop', 'w2', '--force');
     // The command ends with the container.
     await lxc('s1', '--project', 'db', 'exec', 'd1', '--', 'poweroff', '-f').catch(() => undefined);

@@ -195,7 +195,9 @@ describe('an error only affects its own data', () => {
     expect(page.family('ceph_osd_up')).toHaveLength(4);
     expect(page.family('ceph_osd_stat_bytes')).toEqual([]);
     expect(page.family('ceph_pool_stored')).not.toEqual([]);
-    expect(watched.failures()).toEqual({ truths: expect.stringMatching(/^timeout: osd df: command timed out/) });
+    expect(watched.failures()).toEqual({
+      'monitor-data': expect.stringMatching(/^timeout: osd df: command timed out/),
+    });
     watched.advance(181_000);
     const late = await withFastTimers(() => watched.scrape());
     expect(late.family('ceph_pool_stored')).toEqual([]);
@@ -212,7 +214,7 @@ describe('an error only affects its own data', () => {
     expect(electing.value('rackwatch_ceph_monitors_asked')).toBe(0);
     expect(electing.family('ceph_health_status')).toEqual([]);
     expect(electing.family('ceph_osd_up')).toEqual([]);
-    expect(watched.failures()['truths']).toBe('unavailable: the connected monitor is not in a quorum');
+    expect(watched.failures()['monitor-data']).toBe('unavailable: the connected monitor is not in a quorum');
     cluster.answers['quorum_status'] = quorum;
     expect((await watched.scrape()).value('rackwatch_ceph_monitors_asked')).toBe(1);
     // Two of three are down, and the third one has not detected it yet.
@@ -229,14 +231,16 @@ describe('an error only affects its own data', () => {
     expect(page.value('ceph_health_status')).toBe(0);
     expect(page.family('ceph_osd_up')).toHaveLength(4);
     expect(page.value('rackwatch_ceph_monitors_asked')).toBe(0);
-    expect(watched.failures()['truths']).toMatch(/^auth: 127.0.0.1:\d+: the monitor rejects the login: unknown user/);
+    expect(watched.failures()['monitor-data']).toMatch(
+      /^auth: 127.0.0.1:\d+: the monitor rejects the login: unknown user/,
+    );
   });
 
   test('reports an unreadable keyring, and still uses the manager', async () => {
     const { watched } = await start('16.2.15', { monitor_keyring: '/nonexistent/keyring' }, pacific);
     expect((await watched.scrape()).value('ceph_health_status')).toBe(0);
     expect(watched.failures()).toEqual({
-      truths: expect.stringMatching(/^not_found: \/nonexistent\/keyring: the keyring cannot be read/),
+      'monitor-data': expect.stringMatching(/^not_found: \/nonexistent\/keyring: the keyring cannot be read/),
     });
   });
 
@@ -253,7 +257,7 @@ describe('an error only affects its own data', () => {
     expect(page.value('rackwatch_ceph_pool_min_copies{pool="ecpool"}')).toBe(2);
     expect(watched.facts().pools).toContainEqual(expect.objectContaining({ name: 'racked', size: 2, minSize: 1 }));
     expect(watched.failures()).toEqual({
-      truths: 'forbidden: osd crush dump: the key does not allow "osd crush dump"',
+      'monitor-data': 'forbidden: osd crush dump: the key does not allow "osd crush dump"',
     });
   });
 
@@ -261,7 +265,7 @@ describe('an error only affects its own data', () => {
     const cluster = await start('16.2.15');
     for (const key of Object.keys(cluster.answers)) if (key !== 'quorum_status') cluster.answers[key] = 'surprise';
     await cluster.watched.scrape();
-    expect(cluster.watched.failures()['truths']).toMatch(
+    expect(cluster.watched.failures()['monitor-data']).toMatch(
       /^protocol: status: not an object|status: status: not an object/,
     );
     for (const answer of [[], {}, { osds: [null, 7, {}], pools: 'x', checks: { A: 1 } }, 0, null]) {

@@ -53,7 +53,7 @@ export interface WatchedCeph {
 }
 
 /**
- * Opens a Ceph source without other sources. Every scrape runs a new cycle.
+ * Opens a Ceph source without other sources, by default with the native metrics. Every scrape runs a new cycle.
  * @param members members of LXD by Ceph's name of the host
  */
 export function watchCeph(
@@ -61,7 +61,7 @@ export function watchCeph(
   members: ReadonlyMap<string, string> = new Map(),
 ): WatchedCeph {
   const schema = ceph.configSchema.extend(targetSettings(ceph.collectors, ceph.defaults));
-  const settings = schema.parse({ min_age: '0s', ...config });
+  const settings = schema.parse({ min_age: '0s', collectors: { families: true }, ...config });
   let offset = 0;
   const clock = clockOf(() => Date.now() + offset);
   const pool = new TargetPool([{ source: ceph, settings, members }], { log: pino({ level: 'silent' }), clock });

@@ -67,7 +67,7 @@ test.each<[kind: string, trust: string]>([
   const page = await watch({ managers: [`https://${name}/metrics`], [trust]: tls(trustedFile) }).scrape();
   const { fingerprint256, validTo } = new X509Certificate(cert);
   const fingerprint = fingerprint256.replaceAll(':', '').toLowerCase().slice(0, 12);
-  const series = `ceph_certificate_expiry_timestamp_seconds{kind="${kind}",name="${name}",fingerprint="${fingerprint}"}`;
+  const series = `rackwatch_ceph_certificate_expiry_timestamp_seconds{kind="${kind}",name="${name}",fingerprint="${fingerprint}"}`;
   expect(page.value(series)).toBe(Date.parse(validTo) / 1000);
 });
 

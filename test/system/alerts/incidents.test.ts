@@ -20,6 +20,7 @@ function withRulesOfCeph(recording: Recording): Timeline {
 }
 
 const setup = Object.fromEntries(sources.map(({ name }) => [name, {}]));
+const withNativeCeph = { ...setup, ceph: { collectors: { families: true } } };
 
 const namesIn = (timeline: Timeline) => [...new Set(timeline.flat().map(({ alertname }) => alertname))];
 
@@ -31,7 +32,7 @@ describeLab('promtool', () => {
       at += afterSeconds;
       return [at, act];
     });
-    const { messages, recording, timeline } = await play({ setup, events, aftermath: 900 });
+    const { messages, recording, timeline } = await play({ setup: withNativeCeph, events, aftermath: 900 });
     expect(recording.scrapes.flatMap(({ cards }) => cards.map(({ title }) => title))).toEqual([]);
     expect(messages).toEqual([]);
     const maintenances = timeline.flat().filter(({ alertname }) => alertname === 'MemberInMaintenance');

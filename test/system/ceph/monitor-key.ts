@@ -165,7 +165,7 @@ export function testMonitorKey(lab: CephLab): void {
     ])('%s', async (_, user, prepare, reason) => {
       const other = watch({ monitor_keyring: await prepare(), monitor_user: `client.${user}` });
       const page = await other.scrape();
-      expect(other.failures()['truths']).toMatch(reason);
+      expect(other.failures()['monitor-data']).toMatch(reason);
       expect(page.value('rackwatch_ceph_data_fresh')).toBe(1);
       expect(page.value('rackwatch_ceph_osd_up{osd="0",member="abydos",device_class="hdd"}')).toBe(1);
       await other.close();
@@ -242,7 +242,7 @@ export function testMonitorKey(lab: CephLab): void {
       const name = `rackwatch_ceph_${family}`;
       expect([name, page.family(name)]).toEqual([name, before.family(name)]);
     }
-    expect(watched.failures()).toEqual({ truths: expect.stringMatching(/^timeout: .*osd df: no /) });
+    expect(watched.failures()).toEqual({ 'monitor-data': expect.stringMatching(/^timeout: .*osd df: no /) });
     for (const name of ['x', 'y']) await lab.startDaemon(`mgr.${name}`);
     await scrapeUntil(
       'the cluster is healthy again',

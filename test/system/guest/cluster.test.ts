@@ -84,7 +84,7 @@ describeLab('guest', () => {
     expect(page.find('incus_link_up').map(({ value }) => value)).toEqual(Array(15).fill(1));
     expect(page.value('ovn_port_up', { ...www1, member: 'langara' })).toBe(1);
     expect(page.value('incus_events_connected')).toBe(1);
-    expect(page.find('incus_cluster_member_memory_used_bytes')).toEqual([]);
+    expect(page.find('rackwatch_member_memory_used_bytes')).toEqual([]);
     expect(page.find('incus_link_bond_legs_up')).toEqual([]);
     // The switch reports the carrier of its cables. The mesh has no such witness.
     expect(guests.map((guest) => legsOf(page, guest, 'bond-sw01'))).toEqual([2, 2, 2]);

@@ -80,13 +80,13 @@ function describeRelease(release: Release, showsMaintenance: boolean): void {
     );
     const readMemory = (name: string) => meminfo.get(name) ?? Number.NaN;
     for (const member of members) {
-      expect(page.value('incus_cluster_member_memory_total_bytes', { member })).toBe(readMemory('MemTotal'));
+      expect(page.value('rackwatch_member_memory_total_bytes', { member })).toBe(readMemory('MemTotal'));
       if (release === '6') {
-        expect(page.find('incus_cluster_member_memory_used_bytes')).toEqual([]);
+        expect(page.find('rackwatch_member_memory_used_bytes')).toEqual([]);
         continue;
       }
       // The value can be a minute old on a busy machine. The page cache is much larger than the allowed difference.
-      const used = page.value('incus_cluster_member_memory_used_bytes', { member }) ?? Number.NaN;
+      const used = page.value('rackwatch_member_memory_used_bytes', { member }) ?? Number.NaN;
       const now = readMemory('MemTotal') - readMemory('MemFree') - readMemory('Cached') - readMemory('Buffers');
       expect(Math.abs(used - now)).toBeLessThan(readMemory('MemTotal') * 0.25);
       expect(used).toBeGreaterThan(0);

@@ -66,7 +66,7 @@ describeLab('lxd13', () => {
     const readMemory = (name: string) => 1024 * Number(new RegExp(`^${name}: +(\\d+)`, 'm').exec(meminfo)?.[1]);
     const now = readMemory('MemTotal') - readMemory('MemFree') - readMemory('Cached') - readMemory('Buffers');
     for (const member of members) {
-      const used = initialPage.value('lxd_cluster_member_memory_used_bytes', { member }) ?? Number.NaN;
+      const used = initialPage.value('rackwatch_member_memory_used_bytes', { member }) ?? Number.NaN;
       // The value can be a minute old on a busy machine.
       expect(Math.abs(used - now)).toBeLessThan(readMemory('MemTotal') * 0.25);
     }

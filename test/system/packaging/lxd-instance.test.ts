@@ -77,7 +77,7 @@ describeLab(['lxd', 'debian package'], () => {
     const names = ['k1', 'k2', 'k3', 'rackwatch'];
     expect(page.labelValues('lxd_instance_info', 'name')).toEqual(names);
     expect(page.labelValues('lxd_procs_total', 'name')).toEqual(names);
-    expect(page.value('lxd_instance_memory_limit_bytes', { name: 'rackwatch' })).toBe(512 * 1024 * 1024);
+    expect(page.value('rackwatch_instance_memory_limit_bytes', { name: 'rackwatch' })).toBe(512 * 1024 * 1024);
     expect(page.value('lxd_events_connected')).toBe(1);
   });
 

@@ -35,8 +35,7 @@ const prometheusConfig = (url: string, folder: string) => ({
   scrape_configs: [
     {
       job_name: 'rackwatch',
-      static_configs: [{ targets: [new URL(url).host], labels: { exporter: 'rackwatch' } }],
-      metric_relabel_configs: [{ action: 'labeldrop', regex: 'exporter' }],
+      static_configs: [{ targets: [new URL(url).host] }],
     },
   ],
 });

@@ -31,7 +31,7 @@ export function describeSetup(
   for (const { collectors, name: source } of sources) {
     const settings = config.sources[source] as SourceSettings | undefined;
     if (!settings) continue;
-    for (const { isNeeded, metrics, name } of collectors) {
+    for (const { isNeeded, metrics, name } of collectors.filter(({ isOptIn }) => !isOptIn)) {
       const ifEnabled = isNeeded?.(settings as never) === false ? 'idle' : 'on';
       features.push({ source, name, metrics, state: settings.collectors[name] === false ? 'off' : ifEnabled });
     }

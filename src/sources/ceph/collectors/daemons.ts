@@ -30,7 +30,7 @@ export const daemons: CephCollector = {
   async collect({ client, config, emit, signal }) {
     const reading = await client.read(signal);
     const { mgrs, mdss, filesystems, versions } = requireMetrics(reading).cluster.daemons;
-    // With a keyring, the collector `truths` has the versions from the monitors.
+    // With a keyring, the collector `monitor-data` has the versions from the monitors.
     if (config.monitor_keyring === undefined)
       for (const { daemons: count, kind, version } of versions) emit(daemonCount, { kind, version }, count);
     for (const { id, host, active } of mgrs) {

@@ -5,7 +5,9 @@ import { type CephCollector, isHealthKnown, requireMetrics } from './collector.t
 
 export const families: CephCollector = {
   name: 'families',
-  help: 'Native metrics of Ceph managers and exporters, for existing dashboards and rules.',
+  help: "Native metrics of Ceph managers and exporters, for Ceph's own dashboards and rules. Only enable it if no other job scrapes Ceph.",
+  // A second copy of these series in one Prometheus breaks the joins of Ceph's own rules.
+  isOptIn: true,
   metrics: [],
   async collect({ client, config, family, signal }) {
     const reading = await client.read(signal);

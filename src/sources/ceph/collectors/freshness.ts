@@ -31,7 +31,7 @@ const exporterUp = gauge('rackwatch_ceph_exporter_up', {
   labels: ['exporter'],
 });
 
-const certificateExpiry = gauge('ceph_certificate_expiry_timestamp_seconds', {
+const certificateExpiry = gauge('rackwatch_ceph_certificate_expiry_timestamp_seconds', {
   help: 'Expiry of the TLS certificate of a manager or ceph-exporter, in seconds since the epoch.',
   labels: ['kind', 'name', 'fingerprint'],
 });

@@ -43,17 +43,13 @@ const crashes = gauge('rackwatch_ceph_crashes_new', {
   help: 'Crashes of a daemon that no operator has archived.',
   labels: ['daemon'],
 });
-const wear = gauge('rackwatch_ceph_device_wear_ratio', {
-  help: 'Wear of the device of a daemon: 0 is new, 1 is worn out.',
-  labels: ['daemon', 'member'],
-});
 
 export const monitorData: CephCollector = {
-  name: 'truths', // The name is a released configuration key and must not change.
-  help: 'Quorum, clocks, health checks, placement groups, MDS, crashes, wear and versions, from the monitors with `monitor_keyring`.',
+  name: 'monitor-data',
+  help: 'Quorum, clocks, health checks, placement groups, MDS, crashes and versions, from the monitors with `monitor_keyring`.',
   metrics: [
     ...[differenceCount, leader, quorumAge, clockOffset, checkCount, pgs, pgState],
-    ...[mdsState, maxMds, crashes, wear, daemonCount],
+    ...[mdsState, maxMds, crashes, daemonCount],
   ],
   isNeeded: (config) => config.monitor_keyring !== undefined,
   async collect({ client, config, emit, reportItemError, signal }) {
@@ -105,8 +101,5 @@ function emitDaemons(emit: Emit, { answers }: MonitorData, config: CephSettings)
   for (const { name, ranks } of answers.filesystems?.fileSystems ?? []) emit(maxMds, { filesystem: name }, ranks);
   for (const [daemon, all] of Map.groupBy(answers.crashes ?? [], (crash) => crash.daemon))
     emit(crashes, { daemon }, all.length);
-  for (const { daemons, host, wearRatio } of answers.devices ?? []) {
-    for (const daemon of daemons) emitKnown(emit, wear, { daemon, member: memberOf(config, host) }, wearRatio);
-  }
   for (const { kind, version, daemons } of answers.versions ?? []) emit(daemonCount, { kind, version }, daemons);
 }

@@ -67,7 +67,7 @@ const optionalData: readonly OptionalData[] = [
       ...prefixed('manager_differences', 'mon_leader', 'quorum_age_seconds', 'mon_clock_offset_seconds'),
       // Omits the placement group metrics, because their alert also works with the managers' metrics.
       ...prefixed('health_check_count', 'mds_state', 'filesystem_ranks_wanted', 'crashes_new'),
-      ...prefixed('device_wear_ratio', 'daemons', 'pool_copies', 'pool_min_copies', 'pool_layout_info'),
+      ...prefixed('daemons', 'pool_copies', 'pool_min_copies', 'pool_layout_info'),
     ],
     isUnreported: (_, { receivedMonitorData }) => receivedMonitorData === undefined,
     remedy: ({ monitor_user: user }) =>

@@ -9,19 +9,14 @@ import { type HostFacts, knownFacts } from '../facts.ts';
 import { itemTimeoutMs, type MemberCollector } from './collector.ts';
 import { readDrives } from './drives.ts';
 
-const labels = ['member'] as const;
-
-const cpuCount = gauge('lxd_cluster_member_cpus', { help: 'Logical CPUs of the host.', labels });
-const memoryTotal = gauge('lxd_cluster_member_memory_total_bytes', { help: 'Total memory of the host.', labels });
-const memoryUsed = gauge('lxd_cluster_member_memory_used_bytes', {
-  help: 'Used memory of the host, without page cache and buffers.',
-  labels,
-});
 const loadAverage = gauge('lxd_cluster_member_load_average', {
   help: 'Load average of the host over 1, 5 and 15 minutes.',
   labels: ['member', 'window'],
 });
-const uptime = gauge('lxd_cluster_member_uptime_seconds', { help: 'Time since the start of the host.', labels });
+const uptime = gauge('lxd_cluster_member_uptime_seconds', {
+  help: 'Time since the start of the host.',
+  labels: ['member'],
+});
 
 const windows = ['1m', '5m', '15m'] as const;
 
@@ -29,7 +24,7 @@ export const hosts: MemberCollector = {
   name: 'hosts',
   help: 'CPU count, memory, load and drives of the host of each member.',
   scope: 'member',
-  metrics: [cpuCount, memoryTotal, memoryUsed, loadAverage, uptime],
+  metrics: [loadAverage, uptime],
   async collect(input) {
     const { client, clock, config, emit, reportItemError, signal } = input;
     await client.checkReachable(signal);
@@ -55,10 +50,7 @@ export const hosts: MemberCollector = {
     for (const [index, window] of windows.entries()) emitKnown(emit, loadAverage, { member, window }, loads[index]);
     emitKnown(emit, uptime, { member }, state?.uptime);
     const host = readHost(member, state, resources);
-    emitKnown(emit, cpuCount, { member }, host.cpus);
-    emitKnown(emit, memoryTotal, { member }, host.memoryTotalBytes);
     const memoryUsedBytes = usage?.memory.used;
-    emitKnown(emit, memoryUsed, { member }, memoryUsedBytes);
     client.memoryTotalBytes = host.memoryTotalBytes ?? client.memoryTotalBytes;
     return {
       ...(isComplete(host)

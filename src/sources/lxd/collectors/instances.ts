@@ -28,11 +28,6 @@ const metrics = {
     help: 'State of the instance: 1 for the current state, 0 for the others.',
     labels: [...labels, 'state'],
   }),
-  cpuLimit: gauge('lxd_instance_cpu_limit', {
-    help: 'CPU limit of the instance, as a number of CPUs.',
-    labels,
-  }),
-  memoryLimit: gauge('lxd_instance_memory_limit_bytes', { help: 'Memory limit of the instance.', labels }),
   processes: gauge('lxd_instance_processes', { help: 'Processes in the instance.', labels }),
   diskUsage: gauge('lxd_instance_disk_usage_bytes', {
     help: 'Used space of a disk device of the instance.',
@@ -194,8 +189,6 @@ function emitInstance(emit: Emit, instance: Instance, facts: InstanceFacts): voi
   emit(metrics.instanceInfo, merge(instanceLabels, { member, kind, architecture, ...image }), 1);
   const state = facts.state === 'ready' ? 'running' : facts.state;
   emitState(emit, metrics.instanceState, instanceLabels, 'state', states, state);
-  emitKnown(emit, metrics.cpuLimit, instanceLabels, facts.cpuLimit);
-  emitKnown(emit, metrics.memoryLimit, instanceLabels, facts.memoryLimitBytes);
   emitKnown(emit, metrics.created, instanceLabels, parseTimestamp(instance.created_at));
   emitKnown(emit, metrics.lastUsed, instanceLabels, parseTimestamp(instance.last_used_at));
   // LXD reports 0 processes for a stopped instance, and -1 if the count is unknown, as for a VM without its agent.

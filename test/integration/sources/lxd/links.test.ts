@@ -97,8 +97,8 @@ test('Incus 6.0.4: frozen values have no sample, leave the state ok, and are lis
   const host = await watchHost({ release: 'incus-6.0.4', links, answers: ofIncus('one-leg-pulled') });
   const { values } = await host.read();
   expect(host.app.verdict().state).toBe('ok');
-  expect([values('link_up'), values('cluster_member_cpus')]).toEqual([{ 'bond-sw01': 1 }, { orilla: 1 }]);
-  const frozen = ['link_bond_legs_up', 'link_speed_bytes_per_second', 'cluster_member_memory_used_bytes'];
+  expect([values('link_up'), values('rackwatch_member_cpus')]).toEqual([{ 'bond-sw01': 1 }, { orilla: 1 }]);
+  const frozen = ['link_bond_legs_up', 'link_speed_bytes_per_second', 'rackwatch_member_memory_used_bytes'];
   expect([...frozen, 'cluster_member_load_average'].map(values)).toEqual([{}, {}, {}, {}]);
   expect(notVerifiedOf(host)).toEqual([
     'the used memory of the hosts',
@@ -114,7 +114,7 @@ test.each([
   ),
 ])('the used memory of %s is current: %s', async (release, isCurrent) => {
   const { values } = await (await watchHost({ release })).read();
-  expect('orilla' in values('cluster_member_memory_used_bytes')).toBe(isCurrent);
+  expect('orilla' in values('rackwatch_member_memory_used_bytes')).toBe(isCurrent);
 });
 
 test('Incus 6.0.4: a port of an LACP bond that receives nothing is lost, if another one receives', async () => {

@@ -69,12 +69,12 @@ test('the list of instances is marked as incomplete if other projects are hidden
 });
 
 test('an invalid list of projects does not affect instances, and a failed state is named', async () => {
-  const { failures, page } = await collectOnce({
+  const { facts, failures, page } = await collectOnce({
     ...cluster,
     '/1.0/projects?recursion=1': {},
     '/1.0/cluster/members/m1/state?target=m1': 500,
   });
   expect(lines(page, 'lxd_instance_info')).toHaveLength(4);
-  expect(lines(page, 'lxd_cluster_member_memory_used_bytes')).toHaveLength(2);
+  expect(['m1', 'm2'].map((member) => facts[member]?.host?.memoryUsedBytes)).toEqual([10_000, 1000]);
   expect(failures['m1 hosts']?.message).toMatch(/^state of the member: /);
 });

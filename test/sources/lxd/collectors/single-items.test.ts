@@ -134,7 +134,7 @@ test('the temporary copy of a moving instance is ignored, by its name and its UU
 
 test('used memory comes from the resources of the member, not from its state', async () => {
   const state = { uptime: 1, load_averages: [0, 0, 0], total_ram: 64_000, free_ram: 1500, buffered_ram: 500 };
-  const { facts, page } = await collectOnce({
+  const { facts } = await collectOnce({
     ...cluster,
     '/1.0/cluster/members/m1/state?target=m1': { sysinfo: state },
     '/1.0/resources?target=m1': {
@@ -144,7 +144,6 @@ test('used memory comes from the resources of the member, not from its state', a
     },
   });
   expect(facts['m1']?.host).toMatchObject({ memoryTotalBytes: 64_000, memoryUsedBytes: 16_000, cpus: 8 });
-  expect(page).toContain('lxd_cluster_member_memory_used_bytes{member="m1"} 16000\n');
 });
 
 test('a host whose resources fail keeps its state and links, and vice versa', async () => {
@@ -152,9 +151,8 @@ test('a host whose resources fail keeps its state and links, and vice versa', as
   expect(withoutResources.failures['m1 hosts']?.message).toMatch(/^resources of the member: /);
   expect(withoutResources.failures['m1 links']?.message).toMatch(/^carrier and speed of the ports: (?!.*of the ports)/);
   const result = withoutResources.page.split('\n').filter((line) => /^lxd_cluster_member_\w+\{member="m1"/.test(line));
-  expect(result).toContain('lxd_cluster_member_memory_total_bytes{member="m1"} 16000');
+  expect(withoutResources.facts['m1']?.host?.memoryTotalBytes).toBe(16_000);
   expect(result).toContain('lxd_cluster_member_uptime_seconds{member="m1"} 3600');
-  expect(result.join()).not.toContain('memory_used');
   expect(withoutResources.facts['m1']).toMatchObject({ boot: { member: 'm1' } });
   expect(withoutResources.facts['m1']?.host).not.toHaveProperty('memoryUsedBytes');
   expect(lines(withoutResources.page, 'lxd_link_bond_legs_up')).toEqual([]);

@@ -100,7 +100,8 @@ describeLab(['prometheus', 'victoria metrics'], () => {
     try {
       // A scrape that is still running adds samples with the time of its start.
       const at = (await now()) - 2 * INTERVAL;
-      const count = 'sum by (__name__) (count_over_time({__name__=~"up|ceph_osd_up|lxd_instance_state"}[10m]))';
+      const count =
+        'sum by (__name__) (count_over_time({__name__=~"up|rackwatch_ceph_osd_up|lxd_instance_state"}[10m]))';
       const expectedCounts = await queryValues(demo.prometheus.url, count, at);
       await until(async () => isDeepStrictEqual(await queryValues(store.url, count, at), expectedCounts), {
         what: 'all scraped samples have arrived',

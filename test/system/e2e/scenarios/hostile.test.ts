@@ -10,7 +10,14 @@ import { allBehaviours, type Hostile, startHostile } from '../hostile.ts';
 
 /** For each source, a family that a working target has. */
 const families = [
-  ...['lxd_instance_info', 'ceph_osd_up', 'bmc_sensor_state', 'ovn_chassis_info', 'ovn_vswitch_connections'],
+  ...[
+    'lxd_instance_info',
+    'rackwatch_ceph_osd_up',
+    'ceph_osd_up',
+    'bmc_sensor_state',
+    'ovn_chassis_info',
+    'ovn_vswitch_connections',
+  ],
   ...['frr_bgp_peer_state', 'dns_zone_serial', 'nsd_queries_total', 'unbound_queries_total', 'haproxy_backend_status'],
   ...['ifOperStatus', 'rackwatch_redundancy_current'],
 ];
@@ -44,7 +51,7 @@ function withHostile({ sources }: DemoRack, { certificate, ports }: Hostile) {
   ];
   const configured = {
     bmc: { ...bmc, targets: [...bmc.targets, ...targets] },
-    ceph: { ...ceph, managers: [...ceph.managers, `http://127.0.0.1:${ports.tcp}`] },
+    ceph: { ...ceph, managers: [...ceph.managers, `http://127.0.0.1:${ports.tcp}`], collectors: { families: true } },
     dns: {
       ...dns,
       resolvers: { ...dns.resolvers, servers: [...dns.resolvers.servers, { ...host, name: 'evil', port: ports.udp }] },
