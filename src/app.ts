@@ -17,8 +17,8 @@ import { deriveForSources } from './model/derived.ts';
 import type { FailureImpact } from './model/redundancy/next-failure/next-failure.ts';
 import { freshSources } from './preflight/coverage.ts';
 import type { Preflight } from './preflight/preflight.ts';
+import type { ProcessErrors } from './telemetry/process-metrics.ts';
 import { Scraper, SELF_SOURCE } from './telemetry/scraper.ts';
-import type { ProcessErrors } from './telemetry/self-metrics.ts';
 import { Evaluator } from './verdict/evaluator.ts';
 import type { Verdict } from './verdict/incidents/verdict.ts';
 import { evaluatorSettingsOf } from './verdict/settings.ts';
@@ -82,11 +82,7 @@ export class App {
       pool: () => this.#pool,
       now: () => this.#now(),
       exportsOnlyUsed: () => this.#config.only_used_metrics,
-      describeProcess: () => ({
-        reload: this.#reloader.state,
-        isDemo: this.demo !== undefined,
-        processErrors: options.processErrors?.(),
-      }),
+      status: { isDemo: this.demo !== undefined, reload: this.#reloader.state, readErrors: options.processErrors },
     });
   }
 

@@ -40,7 +40,7 @@ export async function serve({ config: file = '', listen, source: sourceNames = [
   const errorHandler = new UncaughtErrorHandler();
   errorHandler.install(log);
   for (const line of warnings) log.warn(line);
-  const processErrors = () => ({ faults: errorHandler.count, droppedLines: logDestination.dropped });
+  const processErrors = () => ({ uncaughtErrors: errorHandler.count, droppedLines: logDestination.dropped });
   await disk.startThread();
   process.on('exit', endIfDiskHangs);
   const app = openApp(file, {

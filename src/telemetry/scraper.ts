@@ -1,3 +1,4 @@
+import type { Registry } from 'prom-client';
 import type { MonotonicMs, WallMs } from '../engine/clock.ts';
 import { yieldIfNeeded } from '../engine/event-loop.ts';
 import type { Emit } from '../engine/metric.ts';
@@ -10,7 +11,7 @@ import { SampleBuffer } from '../engine/text/sample-buffer.ts';
 import type { Evaluator } from '../verdict/evaluator.ts';
 import type { Evaluation } from '../verdict/records.ts';
 import type { UpdateSchedule } from '../verdict/update-schedule.ts';
-import { createProcessRegistry } from './process-metrics.ts';
+import { createProcessRegistry, createStatusRegistry, type ProcessStatus } from './process-metrics.ts';
 import { emitTarget, emitTimeZone, renderSelfMetrics } from './self-metrics.ts';
 import { isUsedFamily } from './used-families.ts';
 
@@ -18,7 +19,7 @@ import { isUsedFamily } from './used-families.ts';
 export const SELF_SOURCE = 'rackwatch';
 
 /**
- * Only unfiltered scrapes and `?source=rackwatch` include insights and process metrics, because other scrapes cover
+ * Only unfiltered scrapes and `?source=rackwatch` include insights and resource usage, because other scrapes cover
  * only a part of the cluster.
  */
 const includesSelfIn = ({ sources, targets }: TargetFilter): boolean =>
@@ -35,17 +36,19 @@ interface ScraperOptions {
   now(): WallMs;
   /** The current value of `only_used_metrics`. */
   exportsOnlyUsed(): boolean;
-  describeProcess(): Pick<SelfMetrics, 'reload' | 'isDemo' | 'processErrors'>;
+  readonly status: ProcessStatus;
 }
 
 /** Produces the text of `/metrics` and `/probe`, as lists of buffers. */
 export class Scraper {
   readonly registry = createProcessRegistry();
+  readonly #statusRegistry: Registry;
   readonly #options: ScraperOptions;
   #rendered: Promise<unknown> = Promise.resolve();
 
   constructor(options: ScraperOptions) {
     this.#options = options;
+    this.#statusRegistry = createStatusRegistry(options.status);
   }
 
   /** @param isAbandoned whether the client has left. The text is then empty. */
@@ -71,29 +74,29 @@ export class Scraper {
   }
 
   #renderPart(views: readonly TargetView[], filter: TargetFilter): Promise<Buffer[]> {
-    const { evaluator, describeProcess, now, pool, updates } = this.#options;
+    const { evaluator, now, pool, updates } = this.#options;
     updates.soon();
     const nowMs = now();
     const scraped = [...new Set([...filter.sources, ...views.map(({ source }) => source)])];
     const alerts = evaluator.reportAlerts(pool().sources, scraped);
-    return this.#render({ ...describeProcess(), views, alerts, nowMs });
+    return this.#render({ views, alerts, nowMs });
   }
 
   async #renderWithSelf(views: readonly TargetView[]): Promise<Buffer[]> {
-    const { evaluator, describeProcess, now, pool, updates } = this.#options;
+    const { evaluator, now, pool, updates } = this.#options;
     const allViews = pool().views();
     const nowMs = now();
     const evaluation = updates.run(() => evaluator.update(allViews, nowMs));
     const alerts = evaluator.reportAlerts(pool().sources, undefined);
-    const chunks = await this.#render({ ...describeProcess(), views, alerts, nowMs }, evaluation);
-    return [...chunks, Buffer.from(await this.#renderProcess())];
+    const chunks = await this.#render({ views, alerts, nowMs }, evaluation);
+    return [...chunks, await this.#renderRegistry(this.registry)];
   }
 
-  async #renderProcess(): Promise<string> {
-    if (!this.#options.exportsOnlyUsed()) return this.registry.metrics();
-    const used = this.registry.getMetricsAsArray().filter(({ name }) => isUsedFamily(name));
-    const texts = await Promise.all(used.map(({ name }) => this.registry.getSingleMetricAsString(name)));
-    return texts.map((text) => `${text}\n`).join('');
+  async #renderRegistry(registry: Registry): Promise<Buffer> {
+    const names = registry.getMetricsAsArray().map(({ name }) => name);
+    const exported = this.#options.exportsOnlyUsed() ? names.filter(isUsedFamily) : names;
+    const texts = await Promise.all(exported.map((name) => registry.getSingleMetricAsString(name)));
+    return Buffer.from(texts.map((text) => `${text}\n`).join(''));
   }
 
   #expose(texts: readonly Families[]): Buffer[] {
@@ -111,10 +114,11 @@ export class Scraper {
     };
     const insights = evaluation ? await evaluator.deriveInsights(evaluation) : [];
     await yieldIfNeeded();
-    return this.#expose([
+    const chunks = this.#expose([
       renderSelfMetrics({ ...scrape, insights, conclusions }),
       ...scrape.views.flatMap(({ snapshot }) => exposedTexts(snapshot)),
       ...insights.flatMap(({ text }) => text ?? []),
     ]);
+    return [await this.#renderRegistry(this.#statusRegistry), ...chunks];
   }
 }

@@ -10,20 +10,16 @@ import type { InsightResult } from '../insights/run-insight.ts';
 import type { Preflight } from '../preflight/preflight.ts';
 import type { AlertReport } from '../verdict/alerts/report.ts';
 import { countLostInstances, type Verdict } from '../verdict/incidents/verdict.ts';
-import { revision, version } from '../version.ts';
 import { alertMetrics, emitAlerts } from './alert-metrics.ts';
 import { emitIncidents, incidentMetrics } from './incident-metrics.ts';
 import { formatUtcOffset, utcOffsetMs } from './local-time.ts';
 import { outageMetrics } from './outage-metrics.ts';
+import { statusMetrics } from './process-metrics.ts';
 
 const targetLabels = ['source', 'target'] as const;
 const collectorLabels = ['source', 'target', 'collector'] as const;
 
 const metrics = {
-  buildInfo: info('rackwatch_build_info', {
-    help: 'Version and commit of rackwatch, and version of Node.js.',
-    labels: ['version', 'revision', 'node_version', 'demo'],
-  }),
   targetUp: gauge('rackwatch_target_up', {
     help: '1 if the target answered in the last collection cycle, 0 if not.',
     labels: targetLabels,
@@ -64,21 +60,9 @@ const metrics = {
     help: 'Duration of the insight in this scrape.',
     labels: ['insight'],
   }),
-  reloadSuccess: gauge('rackwatch_config_last_reload_successful', {
-    help: '1 if the last reload of the configuration succeeded, 0 if not.',
-  }),
-  reloadTime: gauge('rackwatch_config_last_reload_success_timestamp_seconds', {
-    help: 'Time of the last successful reload of the configuration, in seconds since the epoch.',
-  }),
   certificateExpiry: gauge('rackwatch_certificate_expiry_timestamp_seconds', {
     help: 'Expiry of a client certificate of rackwatch, named by its configuration key, in seconds since the epoch.',
     labels: ['kind', 'name', 'fingerprint'],
-  }),
-  uncaughtErrors: counter('rackwatch_uncaught_errors_total', {
-    help: 'Uncaught errors, which are bugs in rackwatch.',
-  }),
-  droppedLines: counter('rackwatch_log_lines_dropped_total', {
-    help: 'Log lines that could not be written to standard error.',
   }),
   verdictState: gauge('rackwatch_verdict', {
     help: 'State of a part of the cluster (broken, unknown, degraded, ok): 1 for the current state, 0 for the others.',
@@ -123,6 +107,7 @@ const metrics = {
 
 /** Used to generate METRICS.md. */
 export const selfMetrics: readonly Metric[] = [
+  ...Object.values(statusMetrics),
   ...Object.values(metrics),
   ...Object.values(incidentMetrics),
   ...Object.values(alertMetrics),
@@ -132,11 +117,7 @@ export const selfMetrics: readonly Metric[] = [
 interface SelfMetricsInput {
   readonly views: readonly TargetView[];
   readonly insights: readonly InsightResult[];
-  /** `lastSuccessAt` is in milliseconds since the epoch. */
-  readonly reload: { readonly successful: boolean; readonly lastSuccessAt: number };
-  readonly isDemo: boolean;
   readonly nowMs: number;
-  readonly processErrors: ProcessErrors | undefined;
   /** Results for the whole cluster. Absent if the scrape selects only some sources or targets. */
   readonly conclusions: Conclusions | undefined;
   readonly alerts?: AlertReport | undefined;
@@ -150,28 +131,15 @@ interface Conclusions {
   readonly emitExpectations: (emit: Emit) => void;
 }
 
-/** Counts of uncaught errors (`faults`) and dropped log lines since the process started. */
-export interface ProcessErrors {
-  readonly faults: number;
-  readonly droppedLines: number;
-}
-
-/** Renders the metrics about rackwatch itself, its targets and the state of the cluster. */
+/** Renders the metrics about rackwatch's targets, its insights and the state of the cluster. */
 export function renderSelfMetrics(input: SelfMetricsInput): Families {
-  const { conclusions, insights, isDemo, processErrors, reload, views } = input;
+  const { conclusions, insights, views } = input;
   const buffer = new SampleBuffer();
   const { emit } = buffer;
-  emit(metrics.buildInfo, { version, revision, node_version: process.version, demo: String(isDemo) }, 1);
   emitTimeZone(emit, input.nowMs);
-  emit(metrics.reloadSuccess, {}, reload.successful ? 1 : 0);
-  emit(metrics.reloadTime, {}, reload.lastSuccessAt / 1000);
   for (const { durationSeconds, failure, insight } of insights) {
     emit(metrics.insightSuccess, { insight }, failure ? 0 : 1);
     emit(metrics.insightDuration, { insight }, durationSeconds);
-  }
-  if (processErrors) {
-    emit(metrics.uncaughtErrors, {}, processErrors.faults);
-    emit(metrics.droppedLines, {}, processErrors.droppedLines);
   }
   for (const view of views) emitTarget(emit, view);
   if (conclusions) emitCluster(emit, conclusions);

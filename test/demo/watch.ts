@@ -19,7 +19,7 @@ export function watch(rack: Readonly<Record<string, object>>, timeout?: string):
     ...(timeout === undefined ? {} : { scrape_timeout: timeout }),
   });
   const config = parseConfig(configSchema(sources), text, 'demo');
-  const processErrors = () => ({ faults: 0, droppedLines: 0 });
+  const processErrors = () => ({ uncaughtErrors: 0, droppedLines: 0 });
   return new App({ config, sources, insights: [], processErrors, log: createLogger('silent') });
 }
 

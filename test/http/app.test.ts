@@ -82,6 +82,7 @@ test('filters select sources and targets, and can be repeated', async () => {
   expect(await ask('source=fake&target=one&target=two')).toContain('target="two"');
   expect(await ask('source=fake&target=none')).not.toContain('rackwatch_target_up');
   expect(await ask('source=fake')).toContain('rackwatch_utc_offset_seconds{');
+  expect(await ask('source=fake')).toContain('rackwatch_build_info{');
   const selfPage = await ask('source=rackwatch');
   expect(selfPage).toContain('rackwatch_doubled 2\n');
   expect(selfPage).toContain('process_cpu_seconds_total');

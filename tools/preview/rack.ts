@@ -31,7 +31,7 @@ export async function startRack(options: Pick<Options, 'server' | 'sources' | 's
   const selected = Object.fromEntries(names.map((name) => [name, all[name]]));
   const text = JSON.stringify({ sources: selected, insights: rack.insights });
   const config = parseConfig(configSchema(sources, insights), text, 'demo');
-  const processErrors = () => ({ faults: 0, droppedLines: 0 });
+  const processErrors = () => ({ uncaughtErrors: 0, droppedLines: 0 });
   const app = new App({
     config,
     sources: sourcesOn(rack.probes.network),

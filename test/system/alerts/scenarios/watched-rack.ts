@@ -59,7 +59,7 @@ export async function startWatchedRack(speed: number): Promise<WatchedRack> {
   });
   let isRepeating = false;
   let isFlooding = false;
-  const processErrors = { faults: 0, droppedLines: 0 };
+  const processErrors = { uncaughtErrors: 0, droppedLines: 0 };
   const repeater: AnySource['collectors'][number] = {
     name: 'repeater',
     help: 'Exposes a series, and a duplicate on request of the test.',
@@ -114,7 +114,7 @@ export async function startWatchedRack(speed: number): Promise<WatchedRack> {
       isFlooding = true;
     },
     raiseProcessErrors: () => {
-      processErrors.faults++;
+      processErrors.uncaughtErrors++;
       processErrors.droppedLines++;
     },
     breakConfiguration: async () => {
