@@ -1,4 +1,5 @@
 import { createDecipheriv, createHmac, timingSafeEqual } from 'node:crypto';
+import type { TransformOptions } from 'node:stream';
 
 /* The encryption of Ceph's key type 2 (`aes256k`): aes256-cts-hmac-sha384-192 of RFC 8009. */
 
@@ -42,14 +43,8 @@ const computeMac = (key: Buffer, usage: number, encrypted: Buffer): Buffer =>
 
 /** CBC with ciphertext stealing. The last two blocks are always swapped (CBC-CS3 of NIST SP 800-38A, addendum). */
 function decryptCts(key: Buffer, bytes: Buffer): Buffer {
-  const decrypt = (blocks: Buffer): Buffer =>
-    createDecipheriv('aes-256-cbc', key, ZERO_IV).setAutoPadding(false).update(blocks);
-  if (bytes.length === BLOCK_BYTES) return decrypt(bytes);
-  const tailBytes = bytes.length % BLOCK_BYTES || BLOCK_BYTES;
-  const swapStart = bytes.length - tailBytes - BLOCK_BYTES;
-  const lastBlock = bytes.subarray(swapStart, swapStart + BLOCK_BYTES);
-  // The last block was padded with zeros, so decrypting it reveals the bytes that were cut from the second-last one.
-  const stolenBytes = decrypt(lastBlock).subarray(tailBytes);
-  const secondLastBlock = Buffer.concat([bytes.subarray(swapStart + BLOCK_BYTES), stolenBytes]);
-  return decrypt(Buffer.concat([bytes.subarray(0, swapStart), secondLastBlock, lastBlock])).subarray(0, bytes.length);
+  // `@types/node` lacks this option.
+  const options = { ctsMode: 'CS3' } as TransformOptions;
+  const decipher = createDecipheriv('aes-256-cbc-cts', key, ZERO_IV, options);
+  return Buffer.concat([decipher.update(bytes), decipher.final()]);
 }
