@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { pipeline, type Readable, type Transform } from 'node:stream';
 import { TextDecoder } from 'node:util';
-import { constants, createBrotliDecompress, createUnzip } from 'node:zlib';
+import { constants, createBrotliDecompress, createUnzip, createZstdDecompress } from 'node:zlib';
 import type { HttpQuestion } from './http.ts';
 import { failWith } from './result.ts';
 
@@ -12,6 +12,9 @@ const endlessTypes = /^(text\/event-stream|multipart\/x-mixed-replace)/i;
 
 /** A document must declare its character set this early (HTML, "Specifying the document's character encoding"). */
 const DECLARATION_BYTES = 1024;
+
+/** A zstd window of 8 MiB is the limit for HTTP (RFC 9659). Without it, a server could make us allocate 128 MiB. */
+const zstdParams = { [constants.ZSTD_d_windowLogMax]: 23 };
 
 /** Reads until the text, the limit or the end. @returns false if the question has a text that the body lacks */
 export async function readBody(response: IncomingMessage, question: HttpQuestion): Promise<boolean> {
@@ -30,7 +33,7 @@ export async function readBody(response: IncomingMessage, question: HttpQuestion
   const body = decompressor ? pipeline(response, decompressor, () => undefined) : response;
   if (await scan(body, maxBodyBytes, searchDocument(text, type))) return true;
   // Clients ignore nonsense such as `UTF-8` or `none`.
-  return /zstd|compress|,/i.test(encoding) && failWith('BODY_ENCODING');
+  return /compress|,/i.test(encoding) && failWith('BODY_ENCODING');
 }
 
 async function scan(body: Readable, maxBytes: number, search: Search): Promise<boolean> {
@@ -47,6 +50,8 @@ async function scan(body: Readable, maxBytes: number, search: Search): Promise<b
 function createDecompressor(encoding: string): Transform | undefined {
   if (/^(gzip|x-gzip|deflate)$/i.test(encoding)) return createUnzip({ finishFlush: constants.Z_SYNC_FLUSH });
   if (/^br$/i.test(encoding)) return createBrotliDecompress({ finishFlush: constants.BROTLI_OPERATION_FLUSH });
+  if (/^zstd$/i.test(encoding))
+    return createZstdDecompress({ finishFlush: constants.ZSTD_e_flush, params: zstdParams });
   return undefined;
 }
 

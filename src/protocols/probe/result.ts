@@ -49,7 +49,7 @@ const timeouts: Readonly<Record<Phase, string>> = {
 type Reasons = readonly (readonly [code: RegExp, reason: string])[];
 
 const bodyReasons: Reasons = [
-  [/^(Z_|ERR_(BROTLI|_ERROR))/, 'sends a body that cannot be decompressed'],
+  [/^(Z_|ZSTD_|ERR_(BROTLI|_ERROR))/, 'sends a body that cannot be decompressed'],
   [/^BODY_ENCODING$/, 'sends a body with a compression that probes do not read'],
   [/^BODY_OVERHEAD$/, 'sends too much data without content'],
   [/^HPE_.*CHUNK/, 'sends a body with invalid chunks'],

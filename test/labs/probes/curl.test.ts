@@ -4,7 +4,7 @@ import { createServer as createHttp2Server, createSecureServer } from 'node:http
 import { createServer as createHttpsServer } from 'node:https';
 import { createServer, type Server } from 'node:net';
 import { join } from 'node:path';
-import { brotliCompressSync, deflateSync, gzipSync } from 'node:zlib';
+import { brotliCompressSync, deflateSync, gzipSync, zstdCompressSync } from 'node:zlib';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { listen } from '../../../src/demo/server.ts';
 import { attemptOnce } from '../../sources/probes/probing.ts';
@@ -24,7 +24,7 @@ const working: Record<string, Site> = {
   'lines that end with LF': page().replaceAll('\r', ''),
   'a folded header': page('A: b;\n  c'),
   'a control character in a cookie': (request) =>
-    request.includes('/app') ? page() : moved('/app', 'Set-Cookie: a=\x01'),
+    request.includes('/app') ? page() : moved('/app', 'Set-Cookie: a=\x01\r\nSet-Cookie: b=\x7f'),
   '63 kB of headers': page(`A: ${'b'.repeat(63_000)}`),
   'an unsolicited 100': `HTTP/1.1 100 Continue\r\n\r\n${page()}`,
   'early hints': `HTTP/1.1 103 Early Hints\r\nLink: </a>\r\n\r\n${page()}`,
@@ -36,6 +36,8 @@ const working: Record<string, Site> = {
   'gzip without its end': packed('gzip', gzipSync('Welcome').subarray(0, -8)),
   deflate: packed('deflate', deflateSync('Welcome')),
   Brotli: packed('br', brotliCompressSync('Welcome')),
+  zstd: packed('zstd', Buffer.from('28b52ffd200718000057656c210000636f6d65', 'hex')),
+  'a zstd window of 8 MiB': packed('zstd', Buffer.from('28b52ffd006818000057656c210000636f6d65', 'hex')),
   'a loop until a cookie is sent': (request) => (request.includes('a=1') ? page() : moved('/', 'Set-Cookie: a=1')),
   'a redirect in UTF-8': (request) => (/GET \/%C3%BC /i.test(request) ? page() : moved('/\xc3\xbc')),
 };
@@ -51,6 +53,7 @@ const broken: [string, Site, string][] = [
   ['only a 100', 'HTTP/1.1 100 Continue\r\n\r\n', 'closes the connection without an answer'],
   ['an upgrade', 'HTTP/1.1 101 \r\nConnection: upgrade\r\nUpgrade: a\r\n\r\n', 'valid HTTP'],
   ['damaged gzip', packed('gzip', Buffer.from('not compressed')), 'cannot be decompressed'],
+  ['damaged zstd', packed('zstd', Buffer.alloc(20, 255)), 'cannot be decompressed'],
   ['damaged Brotli', packed('br', Buffer.alloc(20, 255)), 'cannot be decompressed'],
   ['a damaged chunk', chunked('x\r\n'), 'invalid chunks'],
 ];
@@ -72,8 +75,18 @@ const onlyCurlReads: [string, Site, string][] = [
     'without the expected text',
   ],
   [
-    'zstd',
-    packed('zstd', Buffer.from('28b52ffd200718000057656c210000636f6d65', 'hex')),
+    'the text after 1 MiB of zstd',
+    packed('zstd', zstdCompressSync(`${' '.repeat(2 ** 20)}Welcome`)),
+    'without the expected text',
+  ],
+  [
+    'a zstd window of 16 MiB',
+    packed('zstd', Buffer.from('28b52ffd007018000057656c210000636f6d65', 'hex')),
+    'cannot be decompressed',
+  ],
+  [
+    'two encodings',
+    packed('gzip, gzip', gzipSync(gzipSync(`${'a'.repeat(99)}Welcome`))),
     'a compression that probes do not read',
   ],
 ];
