@@ -1,4 +1,5 @@
 import type { IncomingMessage } from 'node:http';
+import type { CookieJar } from 'tough-cookie';
 import type { HttpQuestion } from './http.ts';
 
 export const MAX_REDIRECTS = 10;
@@ -21,23 +22,21 @@ export function redirectOf({ headers, statusCode = 0 }: IncomingMessage, from: U
 /** The requests of one attempt, with the cookies that they have received. All go to one host name. */
 export class Visit {
   readonly #first: HttpQuestion;
-  readonly #cookies = new Map<string, Cookie>();
+  #jar: CookieJar | undefined;
 
   constructor(first: HttpQuestion) {
     this.#first = first;
   }
 
-  /** The request that follows a redirect. */
-  next(redirect: IncomingMessage, url: URL): HttpQuestion {
-    for (const line of redirect.headers['set-cookie'] ?? []) {
-      const cookie = parseCookie(line);
-      if (cookie) this.#cookies.set(`${cookie.name};${cookie.path}`, cookie);
+  /** The request to `url` that follows a redirect from `from`. */
+  async next(redirect: IncomingMessage, from: URL, url: URL): Promise<HttpQuestion> {
+    for (const line of redirect.headers['set-cookie']?.filter(isSendable) ?? []) {
+      this.#jar ??= await createJar();
+      await this.#jar.setCookie(line, from, { ignoreError: true });
     }
     const headers = mayGetSecrets(this.#first.url, url) ? { ...this.#first.headers } : {};
-    const cookies = [...this.#cookies.values()].filter((cookie) => appliesTo(cookie, url));
-    const pairs = cookies.map(({ name, value }) => `${name}=${value}`);
-    if (headers['cookie']) pairs.push(headers['cookie']);
-    if (pairs.length > 0) headers['cookie'] = pairs.join('; ');
+    const cookies = [await this.#jar?.getCookieString(url.href), headers['cookie']].filter(Boolean);
+    if (cookies.length > 0) headers['cookie'] = cookies.join('; ');
     return { ...this.#first, url, headers };
   }
 }
@@ -46,28 +45,11 @@ export class Visit {
 const mayGetSecrets = (configured: URL, target: URL): boolean =>
   target.host === configured.host && [configured.protocol, 'https:'].includes(target.protocol);
 
-interface Cookie {
-  readonly name: string;
-  readonly value: string;
-  readonly path: string;
-  readonly isSecure: boolean;
-  readonly isDeleted: boolean;
-}
+/** No request may contain a control character. */
+const isSendable = (line: string): boolean => !/[^\t -~\x80-\xff]/.test(line);
 
-/** Undefined for a cookie with a control character, which no request may contain. */
-function parseCookie(line: string): Cookie | undefined {
-  const [, name, value = ''] = /^([^=;]+)=([^;]*)/.exec(line) ?? [];
-  if (name === undefined || /[^\t -~\x80-\xff]/.test(name + value)) return undefined;
-  const attribute = (key: string) => new RegExp(`;\\s*${key}\\s*=([^;]*)`, 'i').exec(line)?.[1]?.trim();
-  const maxAge = attribute('max-age');
-  return {
-    name: name.trim(),
-    value: value.trim(),
-    path: attribute('path')?.match(/^\/.*/)?.[0] ?? '/',
-    isSecure: /;\s*secure\s*(;|$)/i.test(line),
-    isDeleted: maxAge ? Number(maxAge) <= 0 : Date.parse(attribute('expires') ?? '') <= Date.now(),
-  };
+/** The library needs 7 MB of memory, and most probes never get a cookie in a redirect. */
+async function createJar(): Promise<CookieJar> {
+  const { CookieJar } = await import('tough-cookie');
+  return new CookieJar(undefined, { allowSecureOnLocal: false });
 }
-
-const appliesTo = ({ isDeleted, isSecure, path }: Cookie, url: URL): boolean =>
-  !isDeleted && url.pathname.startsWith(path) && (!isSecure || url.protocol === 'https:');

@@ -106,7 +106,7 @@ test('cookies last for one attempt, and their attributes apply', async () => {
   const { requests, round } = await openSite(redirect('/app', 200, cookies));
   await round();
   await round();
-  expect(requests.map(({ cookie }) => cookie)).toEqual([undefined, 'a=2=; e=1', undefined, 'a=2=; e=1']);
+  expect(requests.map(({ cookie }) => cookie)).toEqual([undefined, 'e=1; a=2=', undefined, 'e=1; a=2=']);
 });
 
 test('all redirects share the time of one attempt', async () => {
