@@ -1,5 +1,4 @@
-import { addDays, type Period, startOfDay } from '../archive/calendar.ts';
-import { DAY_MS } from '../engine/units.ts';
+import { addDays, type Period } from '../archive/calendar.ts';
 
 /** A week of ISO 8601, from Monday to Sunday in the time zone of the process. */
 export interface Week extends Period {
@@ -9,12 +8,11 @@ export interface Week extends Period {
 }
 
 export function weekAt(atMs: number): Week {
-  const fromMs = addDays(startOfDay(atMs), -((new Date(atMs).getDay() + 6) % 7));
-  // A week belongs to the year of its Thursday.
-  const thursday = new Date(addDays(fromMs, 3));
-  const year = thursday.getFullYear();
-  const daysBefore = (Date.UTC(year, thursday.getMonth(), thursday.getDate()) - Date.UTC(year, 0, 1)) / DAY_MS;
-  const number = 1 + Math.floor(daysBefore / 7);
+  // Temporal's own time zone is UTC if `TZ` is a path or an offset such as `JST-9`, so `Date` provides the day.
+  const local = new Date(atMs);
+  const day = new Temporal.PlainDate(local.getFullYear(), local.getMonth() + 1, local.getDate());
+  const { dayOfWeek, weekOfYear: number = 0, yearOfWeek: year } = day;
+  const fromMs = addDays(atMs, 1 - dayOfWeek);
   return { id: `${year}-W${String(number).padStart(2, '0')}`, number, fromMs, toMs: addDays(fromMs, 7) };
 }
 
