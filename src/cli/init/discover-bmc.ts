@@ -1,4 +1,5 @@
 import { isIP, isIPv6 } from 'node:net';
+import pLimit from 'p-limit';
 import { stripBrackets } from '../../engine/brackets.ts';
 import { systemClock } from '../../engine/clock.ts';
 import { addressBits, formatAddress, type Prefix, parsePrefix } from '../../model/routing/prefix.ts';
@@ -69,17 +70,11 @@ export async function discoverBmcs(
   signal: AbortSignal,
   port = RMCP_PORT,
 ): Promise<readonly FoundBmc[]> {
-  const pending = [...addresses];
-  const bmcs = new Map<string, FoundBmc>();
-  const probePending = async (): Promise<void> => {
-    for (let address = pending.shift(); address !== undefined; address = pending.shift()) {
-      const uuids = await readUuids(address, port, signal);
-      const member = uuids?.flatMap((uuid) => membersByUuid.get(uuid) ?? [])[0];
-      if (uuids) bmcs.set(address, { address, member });
-    }
-  };
-  await Promise.all(Array.from({ length: MAX_CONCURRENT }, probePending));
-  return addresses.flatMap((address) => bmcs.get(address) ?? []);
+  const bmcs = await pLimit(MAX_CONCURRENT).map(addresses, async (address) => {
+    const uuids = await readUuids(address, port, signal);
+    return uuids && { address, member: uuids.flatMap((uuid) => membersByUuid.get(uuid) ?? [])[0] };
+  });
+  return bmcs.filter((bmc) => bmc !== undefined);
 }
 
 /** Returns undefined if no BMC answers. */

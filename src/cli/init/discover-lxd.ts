@@ -1,4 +1,5 @@
 import { isIP } from 'node:net';
+import pLimit from 'p-limit';
 import type { LayerUsers } from '../../model/watching/layers.ts';
 import { acmeDomainsOf, usesAcme } from '../../protocols/lxd/acme.ts';
 import type { Instance, Project, Resources, ServerName, StoragePool } from '../../protocols/lxd/api.ts';
@@ -235,13 +236,10 @@ async function readBoardUuids(read: Read, { clustered, members }: Topology): Pro
 }
 
 async function findRouters(read: Read, instances: readonly Instance[]) {
-  const pending = instances.filter(({ status, type }) => status === 'Running' && type === 'container');
-  const routers: Instance[] = [];
-  const checkPending = async (): Promise<void> => {
-    for (let container = pending.pop(); container; container = pending.pop())
-      if (await hasFolder(read, container, '/etc/frr')) routers.push(container);
-  };
-  await Promise.all(Array.from({ length: MAX_CONCURRENT_FILE_REQUESTS }, checkPending));
+  const containers = instances.filter(({ status, type }) => status === 'Running' && type === 'container');
+  const limit = pLimit(MAX_CONCURRENT_FILE_REQUESTS);
+  const hasFrr = await limit.map(containers, (container) => hasFolder(read, container, '/etc/frr'));
+  const routers = containers.filter((_, index) => hasFrr[index]);
   return routers.map(({ name, project }) => ({ project, name })).sort((a, b) => a.name.localeCompare(b.name));
 }
 

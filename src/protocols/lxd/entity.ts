@@ -1,3 +1,4 @@
+import { unescape as percentDecode } from 'node:querystring';
 import type { Operation } from './api.ts';
 
 const kinds = [
@@ -26,7 +27,8 @@ export function decodeEntity(url: unknown, project = 'default'): Entity | undefi
   return {
     kind: kind as Entity['kind'],
     project: new URLSearchParams(query).get('project') ?? project,
-    name: decodeName(name),
+    // Names can contain a percent sign that is not an escape.
+    name: percentDecode(name),
   };
 }
 
@@ -35,13 +37,4 @@ export function entitiesOf({ metadata, resources }: Operation, project?: string)
   const { instances, ...others } = resources ?? {};
   const urls = [metadata?.entity_url, instances, ...Object.values(others)].flat();
   return urls.map((url) => decodeEntity(url, project)).filter((entity) => entity !== undefined);
-}
-
-/** Names can contain a percent sign that is not an escape. */
-function decodeName(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
 }

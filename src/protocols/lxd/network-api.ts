@@ -1,3 +1,4 @@
+import { unescape as percentDecode } from 'node:querystring';
 // The parts of LXD's network API that rackwatch uses; see api.ts.
 
 export interface Network {
@@ -31,11 +32,7 @@ function nameOf(entry: unknown): string | undefined {
     return typeof name === 'string' ? name : undefined;
   }
   const name = /^\/1\.0\/networks\/([^?]+)/.exec(entry)?.[1];
-  try {
-    return name && decodeURIComponent(name);
-  } catch {
-    return name;
-  }
+  return name && percentDecode(name);
 }
 
 /** A forward (extension network_forward) or load balancer (network_load_balancer). */

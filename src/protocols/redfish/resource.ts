@@ -1,3 +1,5 @@
+import { unescape as percentDecode } from 'node:querystring';
+
 /** An unvalidated resource: any property can be missing or have another type. */
 export type Resource = Readonly<Record<string, unknown>>;
 
@@ -94,7 +96,7 @@ export function idOf(path: string): string {
     .replace(/[?#].*$/, '')
     .split('/')
     .filter((segment) => segment !== '')
-    .map(decodeSegment);
+    .map((segment) => percentDecode(segment));
   const ids: string[] = [];
   for (let index = 2; index < segments.length; index++) {
     if (singletons.includes(segments[index] as string)) continue;
@@ -106,11 +108,3 @@ export function idOf(path: string): string {
 
 /** Path segments that are single resources instead of collections. */
 const singletons = ['PowerSubsystem', 'SmartStorage', 'ThermalSubsystem', 'UpdateService'];
-
-function decodeSegment(segment: string): string {
-  try {
-    return decodeURIComponent(segment);
-  } catch {
-    return segment;
-  }
-}
