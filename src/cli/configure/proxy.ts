@@ -2,6 +2,7 @@ import { enumerate } from '../../checks/framework/finding.ts';
 import { parseNoProxyEntry, splitNoProxy } from '../../config/no-proxy.ts';
 import { PROXY_EXAMPLE, type ProxyConfig, type ProxyUrl, parseProxyUrl } from '../../config/proxy.ts';
 import { describeError } from '../../engine/errors.ts';
+import { LINK_LOCAL_RANGES, LOOPBACK_RANGES, PRIVATE_RANGES } from '../../model/routing/address-ranges.ts';
 import { basic } from '../../protocols/http/authorization.ts';
 import { destinationOf, type IntegrationContext } from './integrations.ts';
 import type { Receiver } from './receivers.ts';
@@ -17,12 +18,7 @@ export interface OutboundProxy extends ProxyUrl {
 
 type Path = 'proxy' | 'private' | 'listed' | 'mail';
 
-/** Loopback, RFC 1918, the shared addresses of RFC 6598 that VPNs use, link-local and unique local addresses. */
-const PRIVATE_HOSTS = [
-  'localhost,127.0.0.0/8,0.0.0.0,::1,::',
-  '10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,100.64.0.0/10',
-  '169.254.0.0/16,fe80::/10,fc00::/7',
-];
+const PRIVATE_HOSTS = ['localhost', '0.0.0.0', '::', ...LOOPBACK_RANGES, ...PRIVATE_RANGES, ...LINK_LOCAL_RANGES];
 
 const isCovered = (url: URL, exceptions: readonly string[]): boolean =>
   exceptions.flatMap(splitNoProxy).some((entry) => parseNoProxyEntry(entry)?.(url));

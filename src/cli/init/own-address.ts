@@ -1,25 +1,18 @@
-import { BlockList, isIP } from 'node:net';
+import { isIP, isIPv4 } from 'node:net';
 import type { Config } from '../../config/schema.ts';
 import { bracketIPv6, stripBrackets } from '../../engine/brackets.ts';
+import { inRanges, LINK_LOCAL_RANGES, PRIVATE_RANGES } from '../../model/routing/address-ranges.ts';
 import { isWebUrl } from '../configure/integrations.ts';
 import { DEFAULT_LISTEN, isLoopback, splitAddress } from '../listen-address.ts';
 import type { Lookups } from './lookups.ts';
 import type { Prompt } from './prompt.ts';
 import type { Settings } from './render.ts';
 
-const privateAddresses = new BlockList();
-for (const [network, bits] of [
-  ['10.0.0.0', 8],
-  ['172.16.0.0', 12],
-  ['192.168.0.0', 16],
-  ['100.64.0.0', 10],
-  ['169.254.0.0', 16],
-] as const)
-  privateAddresses.addSubnet(network, bits);
+const isPrivate = inRanges([...PRIVATE_RANGES, ...LINK_LOCAL_RANGES]);
 
 /** Never a public address, because the password would cross the internet without TLS. */
 const proposeHost = (lookups: Lookups): string =>
-  lookups.listOwnAddresses().find((address) => privateAddresses.check(address)) ?? '127.0.0.1';
+  lookups.listOwnAddresses().find((address) => isIPv4(address) && isPrivate(address)) ?? '127.0.0.1';
 
 /** Asks for the base of the links in messages. @returns it, and the keys that make rackwatch answer there */
 export async function askForOwnAddress(prompt: Prompt, lookups: Lookups, old: Config | undefined): Promise<Settings> {

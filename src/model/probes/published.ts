@@ -8,6 +8,7 @@ import { apiHostOf, membersByName } from '../members/index-of-members.ts';
 import { knowsNetworks } from '../network/index-of-networks.ts';
 import { knownListeners, type Listener } from '../network/listeners.ts';
 import { oncePerView } from '../once-per-view.ts';
+import { LINK_LOCAL_RANGES, LOOPBACK_RANGES } from '../routing/address-ranges.ts';
 import { canonicalAddress, familyOf, parsePrefix } from '../routing/prefix.ts';
 import { partOf, thingId } from '../things.ts';
 import { instanceThing } from '../things-of-facts.ts';
@@ -40,7 +41,7 @@ export interface Publication {
 }
 
 const unroutable = new BlockList();
-for (const prefix of ['0.0.0.0/8', '127.0.0.0/8', '169.254.0.0/16', '224.0.0.0/3', '::/96', 'fe80::/10', 'ff00::/8']) {
+for (const prefix of [...LOOPBACK_RANGES, ...LINK_LOCAL_RANGES, '0.0.0.0/8', '224.0.0.0/3', '::/96', 'ff00::/8']) {
   const [address = '', length] = prefix.split('/');
   unroutable.addSubnet(address, Number(length), familyOf(address));
 }

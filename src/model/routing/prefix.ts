@@ -1,4 +1,5 @@
 import { isIP, isIPv4 } from 'node:net';
+import ipaddr from 'ipaddr.js';
 
 /** A normalized prefix. */
 export interface Prefix {
@@ -78,54 +79,14 @@ export const contains = (outer: Prefix | undefined, inner: Prefix | undefined): 
 export const allAddressesOf = (family: string): string => (family.startsWith('ipv6') ? '::/0' : '0.0.0.0/0');
 
 function parseAddress(address: string): bigint | undefined {
-  const family = address.includes('%') ? 0 : isIP(address);
-  if (family === 4) return fromGroups(address.split('.').map(Number), 8n);
-  return family === 6 ? fromGroups(ipv6Groups(address), 16n) : undefined;
-}
-
-const fromGroups = (groups: readonly number[], bits: bigint): bigint =>
-  groups.reduce((number, group) => (number << bits) | BigInt(group), 0n);
-
-/** The eight groups of a valid IPv6 address. */
-function ipv6Groups(address: string): number[] {
-  const [head = '', tail] = address.split('::');
-  const headGroups = readGroups(head);
-  if (tail === undefined) return headGroups;
-  const tailGroups = readGroups(tail);
-  return [...headGroups, ...Array<number>(8 - headGroups.length - tailGroups.length).fill(0), ...tailGroups];
-}
-
-const readGroups = (text: string): number[] =>
-  text === ''
-    ? []
-    : text.split(':').flatMap((group) => (group.includes('.') ? ipv4ToGroups(group) : Number.parseInt(group, 16)));
-
-/** The last 32 bits can be an IPv4 address (RFC 4291, 2.2). */
-function ipv4ToGroups(dotted: string): number[] {
-  const [a = 0, b = 0, c = 0, d = 0] = dotted.split('.').map(Number);
-  return [(a << 8) | b, (c << 8) | d];
+  // ipaddr.js also accepts zones, and forms such as `127.1`.
+  if (address.includes('%') || isIP(address) === 0) return undefined;
+  // It would read `::192.0.2.1` as `::ffff:192.0.2.1`.
+  const bytes = ipaddr.parse(address.replace(/^::(?=\d+\.)/, '::0:')).toByteArray();
+  return BigInt(`0x${Buffer.from(bytes).toString('hex')}`);
 }
 
 export function formatAddress(family: Prefix['family'], number: bigint): string {
-  if (family === 'ipv4') return toGroups(number, 4, 8).join('.');
-  const groups = toGroups(number, 8, 16);
-  const [start, count] = longestZeroRun(groups);
-  const hex = (run: readonly number[]) => run.map((group) => group.toString(16)).join(':');
-  return count < 2 ? hex(groups) : `${hex(groups.slice(0, start))}::${hex(groups.slice(start + count))}`;
-}
-
-const toGroups = (number: bigint, count: number, bits: number): number[] =>
-  Array.from({ length: count }, (_, index) =>
-    Number(BigInt.asUintN(bits, number >> BigInt(bits * (count - 1 - index)))),
-  );
-
-/** Start and length of the longest run of zeros; the first one if there are several (RFC 5952, 4.2). */
-function longestZeroRun(groups: readonly number[]): readonly [start: number, count: number] {
-  let best: readonly [number, number] = [0, 0];
-  let start = 0;
-  for (const [index, group] of groups.entries()) {
-    if (group !== 0) start = index + 1;
-    else if (index + 1 - start > best[1]) best = [start, index + 1 - start];
-  }
-  return best;
+  const bytes = Buffer.from(number.toString(16).padStart(addressBits[family] / 4, '0'), 'hex');
+  return ipaddr.fromByteArray([...bytes]).toString();
 }

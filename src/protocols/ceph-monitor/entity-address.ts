@@ -1,4 +1,5 @@
 import { isIPv4, isIPv6 } from 'node:net';
+import ipaddr from 'ipaddr.js';
 import { blob, Reader, u8, u32 } from './wire.ts';
 
 /** An address in the messenger protocol (src/msg/msg_types.h, entity_addr_t). */
@@ -30,7 +31,8 @@ function encodeSocket({ host, port }: { host: string; port: number }): Buffer {
   const bytes = Buffer.alloc(28);
   bytes.writeUInt16LE(AF_INET6);
   bytes.writeUInt16BE(port, 2);
-  bytes.set(parseIpv6(host), 8);
+  // ipaddr.js would read `::192.0.2.1` as `::ffff:192.0.2.1`.
+  if (isIPv6(host)) bytes.set(ipaddr.parse(host.replace(/%.*/, '').replace(/^::(?=\d+\.)/, '::0:')).toByteArray(), 8);
   return bytes;
 }
 
@@ -58,25 +60,8 @@ function decodeSocket(bytes: Buffer): EntityAddress['socket'] {
   if (family === AF_INET) return { host: [...reader.take(4)].join('.'), port };
   if (family !== AF_INET6) return undefined;
   reader.take(4); // sin6_flowinfo
-  return { host: formatIpv6(reader.take(16)), port };
+  return { host: new ipaddr.IPv6([...reader.take(16)]).toNormalizedString(), port };
 }
-
-/** Returns zeros if `host` is not an IPv6 address. */
-function parseIpv6(host: string): Buffer {
-  const bytes = Buffer.alloc(16);
-  if (!isIPv6(host)) return bytes;
-  // `URL` converts an embedded IPv4 address (`::ffff:192.0.2.1`) to hexadecimal.
-  const address = new URL(`http://[${host.replace(/%.*$/, '')}]`).hostname.slice(1, -1);
-  const [head = '', tail = ''] = address.split('::');
-  const parseWords = (text: string) => (text === '' ? [] : text.split(':').map((word) => Number.parseInt(word, 16)));
-  for (const [i, word] of parseWords(head).entries()) bytes.writeUInt16BE(word, 2 * i);
-  for (const [i, word] of parseWords(tail).reverse().entries()) bytes.writeUInt16BE(word, 14 - 2 * i);
-  return bytes;
-}
-
-/** Does not compress zeros to `::`, because the result is never displayed. */
-const formatIpv6 = (bytes: Buffer): string =>
-  Array.from({ length: 8 }, (_, i) => bytes.readUInt16BE(2 * i).toString(16)).join(':');
 
 export const isSameSocket = (a: EntityAddress, b: EntityAddress): boolean =>
   a.socket !== undefined && b.socket !== undefined && encodeSocket(a.socket).equals(encodeSocket(b.socket));

@@ -1,3 +1,4 @@
+import ipaddr from 'ipaddr.js';
 import snmp, { type Varbind } from 'net-snmp';
 
 /** Octet strings are not decoded, because their meaning depends on the column. Object identifiers are strings. */
@@ -60,9 +61,6 @@ const [IPV4, IPV6] = [1, 2];
 export function toAddress(value: SnmpValue | undefined): string {
   if (!Buffer.isBuffer(value)) return '';
   const [family, ...bytes] = value;
-  if (family === IPV4 && bytes.length === 4) return bytes.join('.');
-  if (family !== IPV6 || bytes.length !== 16) return toText(value);
-  const groups = value.toString('hex', 1).replaceAll(/(....)(?=.)/g, '$1:');
-  // The URL parser shortens the address.
-  return new URL(`http://[${groups}]`).hostname.slice(1, -1);
+  const isBinary = (family === IPV4 && bytes.length === 4) || (family === IPV6 && bytes.length === 16);
+  return isBinary ? ipaddr.fromByteArray(bytes).toString() : toText(value);
 }

@@ -93,3 +93,12 @@ test.each([
   const isWithin = coveredBy(['203.0.113.0/24', '2001:db8:17::/48'].flatMap((text) => parsePrefix(text) ?? []));
   expect(isWithin(parsePrefix(text) as never)).toBe(expected);
 });
+
+test.each([
+  ['::192.0.2.1', '::c000:201/128'],
+  ['::ffff:192.0.2.1', '::ffff:c000:201/128'],
+  ['127.1', undefined],
+  ['0x7f.0.0.1', undefined],
+])('the address %s is %s', (text, expected) => {
+  expect(parsePrefix(text)?.text).toBe(expected);
+});

@@ -3,7 +3,8 @@ import { frrFacts } from '../../../sources/frr/facts.ts';
 import type { InstanceFacts, NicFacts } from '../../../sources/lxd/facts.ts';
 import { hasFamily } from '../../inventories/address-things.ts';
 import type { PlacedProbe } from '../../probes/probes.ts';
-import { contains, coveredBy, familyOf, parsePrefix } from '../../routing/prefix.ts';
+import { inRanges, LOOPBACK_RANGES, PRIVATE_RANGES } from '../../routing/address-ranges.ts';
+import { contains, familyOf, parsePrefix } from '../../routing/prefix.ts';
 import { listAnnouncingSessions, listLostSessions, listProviderSessions } from '../../routing/sessions.ts';
 import { type Thing, thingOf } from '../../things.ts';
 import { defaultPlan, providerStep } from './beyond-server.ts';
@@ -13,18 +14,10 @@ import { pathsToInternet } from './to-internet.ts';
 /** Whether the probe leads to nothing in the cluster, so that it leaves through the routers and their providers. */
 export const isOutside = ({ instances, publication }: PlacedProbe): boolean => !publication && instances.length === 0;
 
-/** RFC 1918, RFC 6598 and RFC 4193, and loopback. */
-const isLocal = coveredBy(
-  ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16', '100.64.0.0/10', 'fc00::/7', '127.0.0.0/8', '::1/128'].flatMap(
-    (text) => parsePrefix(text) ?? [],
-  ),
-);
+const isLocal = inRanges([...PRIVATE_RANGES, ...LOOPBACK_RANGES]);
 
 /** The probe goes to a private address outside the cluster, and may cross no router. */
-export function isBesideCluster(probe: PlacedProbe): boolean {
-  const address = parsePrefix(probe.address ?? '');
-  return address !== undefined && isOutside(probe) && isLocal(address);
-}
+export const isBesideCluster = (probe: PlacedProbe): boolean => isOutside(probe) && isLocal(probe.address ?? '');
 
 export const familyOfProbe = ({ address = '' }: PlacedProbe) => familyOf(address);
 
