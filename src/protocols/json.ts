@@ -34,3 +34,59 @@ export function incrementDepth(depth: number): number {
   if (depth >= MAX_DEPTH) throw new SourceError('protocol', `the response has more than ${MAX_DEPTH} nested levels`);
   return depth + 1;
 }
+
+/* Accessors for parsed JSON. A value of an unexpected type is treated as missing, and a missing number is never 0. */
+
+export type JsonObject = Readonly<Record<string, unknown>>;
+
+export const isObject = (value: unknown): value is JsonObject =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** @throws SourceError `protocol` if the value is not an object */
+export function requireObject(value: unknown, name: string): JsonObject {
+  if (isObject(value)) return value;
+  throw new SourceError('protocol', `${name}: not an object`);
+}
+
+export const objectOf = (value: unknown): JsonObject => (isObject(value) ? value : {});
+
+export const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+
+export const objectsOf = (value: unknown): JsonObject[] => listOf(value).filter(isObject);
+
+export const objectIn = (object: unknown, key: string): JsonObject => objectOf(objectOf(object)[key]);
+
+export const listIn = (object: unknown, key: string): readonly unknown[] => listOf(objectOf(object)[key]);
+
+export const objectsIn = (object: unknown, key: string): JsonObject[] => objectsOf(objectOf(object)[key]);
+
+export const entriesIn = (object: unknown, key: string): readonly (readonly [string, JsonObject])[] =>
+  Object.entries(objectIn(object, key)).filter((entry): entry is [string, JsonObject] => isObject(entry[1]));
+
+export function numberIn(object: unknown, key: string): number | undefined {
+  const value = objectOf(object)[key];
+  return typeof value === 'number' && Number.isFinite(value) ? value : undefined;
+}
+
+/** Returns undefined for an empty string. */
+export function textIn(object: unknown, key: string): string | undefined {
+  const value = objectOf(object)[key];
+  return typeof value === 'string' && value !== '' ? value : undefined;
+}
+
+export const textsIn = (object: unknown, key: string): readonly string[] =>
+  listIn(object, key).filter((value) => typeof value === 'string');
+
+/** Maps the number in the field `key` of each object to the result of `read`. Skips missing and negative numbers. */
+export function indexObjects<T>(
+  objects: readonly JsonObject[],
+  key: string,
+  read: (object: JsonObject) => T,
+): ReadonlyMap<number, T> {
+  const index = new Map<number, T>();
+  for (const object of objects) {
+    const id = numberIn(object, key);
+    if (id !== undefined && id >= 0) index.set(id, read(object));
+  }
+  return index;
+}

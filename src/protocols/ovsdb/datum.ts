@@ -1,5 +1,5 @@
 import { SourceError } from '../../engine/errors.ts';
-import { isObject } from './messages.ts';
+import { isObject } from '../json.ts';
 
 /** A column value: an atom, an optional atom, a set or a map (RFC 7047 section 5.1). UUIDs are plain strings. */
 export type Datum = Atom | undefined | ReadonlySet<Atom> | ReadonlyMap<Atom, Atom>;

@@ -1,4 +1,5 @@
 import { type ErrorCode, SourceError } from '../../engine/errors.ts';
+import { isObject } from '../json.ts';
 
 export type Message = ReturnType<typeof decodeMessage>;
 
@@ -43,6 +44,3 @@ export function rpcErrorToSourceError(method: string, error: unknown): SourceErr
   const code = errorCodes.find(([pattern]) => pattern.test(text))?.[1] ?? 'protocol';
   return new SourceError(code, `${method}: ${text.trim()}${typeof details === 'string' ? `: ${details}` : ''}`);
 }
-
-export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);

@@ -1,6 +1,6 @@
 import { SourceError } from '../../engine/errors.ts';
+import { isObject } from '../json.ts';
 import { applyDatum, type Datum, decodeDatum, defaultDatum } from './datum.ts';
-import { isObject } from './messages.ts';
 import type { Plan, RowOf, TablePlan, TableSpecs } from './tables.ts';
 
 type Row = Readonly<Record<string, Datum>>;

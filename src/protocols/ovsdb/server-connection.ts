@@ -2,9 +2,9 @@ import type { Duplex } from 'node:stream';
 import { delay } from '../../engine/clock.ts';
 import { codeOf, SourceError } from '../../engine/errors.ts';
 import { DAY_MS } from '../../engine/units.ts';
+import { isObject } from '../json.ts';
 import { readCertificate, type ServerCertificate } from '../tls/server-certificate.ts';
 import { withTimeout } from '../with-timeout.ts';
-import { isObject } from './messages.ts';
 import { Replica } from './replica.ts';
 import {
   type DatabaseRow,

@@ -1,5 +1,5 @@
 import { SourceError } from '../../engine/errors.ts';
-import { isObject } from './messages.ts';
+import { isObject } from '../json.ts';
 import { flag, maybeText, type RowOf, text } from './tables.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { SourceError } from '../../engine/errors.ts';
+import { isObject } from '../json.ts';
 import { type ColumnType, type Datum, decodeColumnType } from './datum.ts';
-import { isObject } from './messages.ts';
 
 /** A column to monitor, with its expected type. */
 export interface Column<T extends Datum> {

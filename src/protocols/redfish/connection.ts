@@ -3,12 +3,12 @@ import { codeOf, SourceError } from '../../engine/errors.ts';
 import { basic } from '../http/authorization.ts';
 import { HttpClient, type HttpRequest } from '../http/client.ts';
 import type { HttpResponse } from '../http/response.ts';
-import { parseJson } from '../json.ts';
+import { isObject, parseJson } from '../json.ts';
 import { LoginGuard } from '../login-guard.ts';
 import type { TlsOptions } from '../tls/connector.ts';
 import type { ServerCertificate } from '../tls/server-certificate.ts';
 import { runWithSignals } from '../with-timeout.ts';
-import { isResource, type Resource } from './resource.ts';
+import type { Resource } from './resource.ts';
 
 export interface RedfishOptions extends TlsOptions {
   /** `https://HOST` or `https://HOST:PORT`. */
@@ -207,6 +207,6 @@ function parse(path: string, body: string): Resource {
     const description = /^\s*</.test(body) ? 'a web page' : 'not JSON';
     throw new SourceError('protocol', `GET ${path}: the response is ${description}`);
   }
-  if (!isResource(value)) throw new SourceError('protocol', `GET ${path}: the response is not a resource`);
+  if (!isObject(value)) throw new SourceError('protocol', `GET ${path}: the response is not a resource`);
   return value;
 }

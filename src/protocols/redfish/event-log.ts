@@ -1,7 +1,8 @@
+import { objectsIn } from '../json.ts';
 import type { EntrySummary, OnRedfishEntry, RedfishEntry } from './log-entry.ts';
 import { summarizeEntry } from './log-entry.ts';
 import { expandPath, isExpanded, nextPageOf, type RedfishReader, type ReportError } from './reader.ts';
-import { linkOf, listOf, numberOf, pathKeyOf, pathOf, type Resource, textOf } from './resource.ts';
+import { linkOf, numberOf, pathKeyOf, pathOf, type Resource, textOf } from './resource.ts';
 
 /** Number of entries in one log that have one severity: `ok`, `warning`, `critical` or `unknown`. */
 export interface LogSeverity {
@@ -131,7 +132,7 @@ class EventLog {
 
   /** Processes the first page. A read in progress continues unless the log was cleared or fits on this page. */
   startRead(firstPage: Resource, usesExpand: boolean): void {
-    const pageEntries = listOf(firstPage, 'Members');
+    const pageEntries = objectsIn(firstPage, 'Members');
     const entries = numberOf(firstPage, 'Members@odata.count') ?? pageEntries.length;
     if (entries < this.entries) this.#reset();
     this.entries = entries;
@@ -205,7 +206,7 @@ class EventLog {
   }
 
   #addPage(current: LogRead, page: Resource): void {
-    const pageEntries = listOf(page, 'Members');
+    const pageEntries = objectsIn(page, 'Members');
     for (const entry of pageEntries) {
       const path = pathOf(entry);
       const known = isExpanded(entry) ? undefined : this.#byPath.get(path ?? '');

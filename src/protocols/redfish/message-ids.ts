@@ -1,4 +1,5 @@
-import { numberOf, objectOf, type Resource, textOf } from './resource.ts';
+import { objectIn } from '../json.ts';
+import { numberOf, type Resource, textOf } from './resource.ts';
 
 /**
  * Why the server has stopped, or `minor` for no fault. `other` is a message of a known registry that is neither,
@@ -46,9 +47,9 @@ const messageIdOf = (entry: Resource): string =>
 
 /** These entries have no `MessageId`, or only the event data of IPMI in it. */
 function vendorCodeOf(entry: Resource): string | undefined {
-  const oem = objectOf(entry, 'Oem');
-  const hpe = objectOf(oem, 'Hpe' in oem ? 'Hpe' : 'Hp');
+  const oem = objectIn(entry, 'Oem');
+  const hpe = objectIn(oem, 'Hpe' in oem ? 'Hpe' : 'Hp');
   if ('Class' in hpe) return `${numberOf(hpe, 'Class')}.${numberOf(hpe, 'Code')}`;
   const supermicro = /^\[([A-Z]+-\d+)\]/.exec(textOf(entry, 'Message') ?? '')?.[1];
-  return supermicro ?? textOf(objectOf(oem, 'Lenovo'), 'CommonEventID');
+  return supermicro ?? textOf(objectIn(oem, 'Lenovo'), 'CommonEventID');
 }

@@ -1,8 +1,9 @@
 import { codeOf, SourceError } from '../../engine/errors.ts';
+import { objectsIn } from '../json.ts';
 import { runWithTimeout } from '../with-timeout.ts';
 import type { RedfishConnection } from './connection.ts';
 import { NotReadYetError } from './paced-connection.ts';
-import { linkOf, listOf, pathOf, type Resource, textOf } from './resource.ts';
+import { linkOf, pathOf, type Resource, textOf } from './resource.ts';
 
 /** Reports a resource that could not be read. */
 export type ReportError = (path: string, error: unknown) => void;
@@ -134,7 +135,7 @@ export class RedfishReader {
     if (hadMore !== undefined) return hadMore;
     try {
       const path = linkOf((await this.get(subsystemPath, signal)) ?? {}, collection);
-      const items = path === undefined ? [] : listOf((await this.get(path, signal)) ?? {}, 'Members');
+      const items = path === undefined ? [] : objectsIn((await this.get(path, signal)) ?? {}, 'Members');
       this.#hasMoreByPath.set(subsystemPath, items.length > knownCount);
       return items.length > knownCount;
     } catch (error) {
@@ -166,14 +167,14 @@ export class RedfishReader {
     let page = firstPage;
     for (let pageCount = 0; page && pageCount < MAX_PAGES && items.size < MAX_ITEMS; pageCount++) {
       const remaining = MAX_ITEMS - items.size;
-      const pageItems = listOf(page, 'Members');
+      const pageItems = objectsIn(page, 'Members');
       for (const item of pageItems.slice(0, remaining)) items.set(keyOf(item), item);
       if (pageItems.length > remaining) break;
       const next = nextPageOf(page);
       page = next === undefined ? undefined : await readPage(next);
     }
     // Only unread items count as truncation, because on some BMCs the last page links to itself.
-    if (listOf(page ?? {}, 'Members').some((item) => !items.has(keyOf(item)))) {
+    if (objectsIn(page ?? {}, 'Members').some((item) => !items.has(keyOf(item)))) {
       const message = `the collection is too long: only its first ${items.size} resources are read`;
       reportError(pathOf(firstPage ?? {}) ?? '', new SourceError('too_large', message));
     }

@@ -1,22 +1,8 @@
 import { unescape as percentDecode } from 'node:querystring';
+import { type JsonObject, objectIn } from '../json.ts';
 
 /** An unvalidated resource: any property can be missing or have another type. */
-export type Resource = Readonly<Record<string, unknown>>;
-
-export const isResource = (value: unknown): value is Resource =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
-/** Returns an empty object if the property is not an object. */
-export const objectOf = (resource: Resource, key: string): Resource => {
-  const value = resource[key];
-  return isResource(value) ? value : {};
-};
-
-/** Ignores elements that are not objects. */
-export const listOf = (resource: Resource, key: string): Resource[] => {
-  const value = resource[key];
-  return Array.isArray(value) ? value.filter(isResource) : [];
-};
+export type Resource = JsonObject;
 
 /** Also accepts numeric strings. */
 export const numberOf = (resource: Resource, key: string): number | undefined => {
@@ -35,7 +21,7 @@ export const textOf = (resource: Resource, ...keys: string[]): string | undefine
 };
 
 /** Returns the path that the link in property `key` points to (DSP0266 §9.6). */
-export const linkOf = (resource: Resource, key: string): string | undefined => pathOf(objectOf(resource, key));
+export const linkOf = (resource: Resource, key: string): string | undefined => pathOf(objectIn(resource, key));
 
 export const pathOf = (resource: Resource): string | undefined => textOf(resource, '@odata.id');
 
@@ -44,9 +30,9 @@ export const pathKeyOf = (path = ''): string => path.toLowerCase().replace(/\/+$
 
 /** The label or bay number of a part on the chassis. `LocationOrdinalValue` is not one, because it can count from 0. */
 export function placeOf(resource: Resource): string | undefined {
-  const location = objectOf(objectOf(resource, 'Location'), 'PartLocation');
-  const oem = objectOf(resource, 'Oem');
-  const bayNumber = numberOf(objectOf(oem, 'Hpe'), 'BayNumber') ?? numberOf(objectOf(oem, 'Hp'), 'BayNumber');
+  const location = objectIn(objectIn(resource, 'Location'), 'PartLocation');
+  const oem = objectIn(resource, 'Oem');
+  const bayNumber = numberOf(objectIn(oem, 'Hpe'), 'BayNumber') ?? numberOf(objectIn(oem, 'Hp'), 'BayNumber');
   return bayNumber?.toString() ?? textOf(location, 'ServiceLabel') ?? textOf(resource, 'Socket');
 }
 
@@ -62,7 +48,7 @@ export type Health = (typeof healths)[number];
  * values.
  */
 export function healthOf(resource: Resource): Health | undefined {
-  const status = objectOf(resource, 'Status');
+  const status = objectIn(resource, 'Status');
   // iLO 4 spells it `HealthRollUp`.
   const indexes = ['Health', 'HealthRollup', 'HealthRollUp'].map((key) =>
     healths.indexOf(textOf(status, key)?.toLowerCase() as Health),
@@ -70,7 +56,7 @@ export function healthOf(resource: Resource): Health | undefined {
   return healths[Math.max(...indexes)];
 }
 
-const stateOf = (resource: Resource): string => textOf(objectOf(resource, 'Status'), 'State')?.toLowerCase() ?? '';
+const stateOf = (resource: Resource): string => textOf(objectIn(resource, 'Status'), 'State')?.toLowerCase() ?? '';
 
 /** Whether the component is missing. Boards return a temperature of 0 °C for missing DIMMs. */
 export const isAbsent = (resource: Resource): boolean => stateOf(resource) === 'absent';

@@ -1,6 +1,7 @@
 import { codeOf } from '../../engine/errors.ts';
+import { objectIn, objectsIn } from '../json.ts';
 import { type RedfishReader, type ReportError, ROOT } from './reader.ts';
-import { healthOf, isAbsent, linkOf, listOf, objectOf, pathOf, type Resource } from './resource.ts';
+import { healthOf, isAbsent, linkOf, pathOf, type Resource } from './resource.ts';
 
 export type Area = 'chassis' | 'sensors' | 'power' | 'systems' | 'managers';
 
@@ -14,7 +15,7 @@ export async function walk(reader: RedfishReader, signal: AbortSignal) {
     (path, error) =>
       void unreadable.push({ area, path, error });
   const root = (await reader.get(ROOT, signal, { required: true })) as Resource;
-  const features = objectOf(objectOf(root, 'ProtocolFeaturesSupported'), 'ExpandQuery');
+  const features = objectIn(objectIn(root, 'ProtocolFeaturesSupported'), 'ExpandQuery');
   reader.updateExpansion(features['Levels'] === true);
   const chassisPath = linkOf(root, 'Chassis') ?? `${ROOT}Chassis`;
   await requireReadable(reader, [chassisPath, linkOf(root, 'Systems'), linkOf(root, 'Managers')], signal);
@@ -88,12 +89,12 @@ async function readChassis(
   const power = (await reader.read(linkOf(chassis, 'Power'), signal, reportPowerError)) ?? {};
   const readSubsystem = async (legacy: Resource, key: string, list: string, reportError: ReportError) => {
     const path = linkOf(chassis, key);
-    const entries = listOf(legacy, list);
+    const entries = objectsIn(legacy, list);
     const isComplete = allReportHealth(entries) && !(await reader.hasMoreItems(path, list, entries.length, signal));
     return isComplete ? undefined : reader.read(path, signal, reportError);
   };
-  const temperatureCount = listOf(thermal, 'Temperatures').length;
-  const knownSensorCount = temperatureCount + listOf(thermal, 'Fans').length;
+  const temperatureCount = objectsIn(thermal, 'Temperatures').length;
+  const knownSensorCount = temperatureCount + objectsIn(thermal, 'Fans').length;
   const sensorsPath = linkOf(chassis, 'Sensors');
   const sensors =
     temperatureCount > 0
@@ -108,7 +109,8 @@ async function readChassis(
     powerSupplies.push({ supply, metrics: metrics ?? {} });
   }
   const fans = await reader.readCollection(linkOf(thermalSubsystem ?? {}, 'Fans'), signal, reportSensorError);
-  const environmentPath = listOf(power, 'PowerControl').length > 0 ? undefined : linkOf(chassis, 'EnvironmentMetrics');
+  const environmentPath =
+    objectsIn(power, 'PowerControl').length > 0 ? undefined : linkOf(chassis, 'EnvironmentMetrics');
   const environment = (await reader.read(environmentPath, signal, reportPowerError)) ?? {};
   const subsystems = [thermalSubsystem, powerSubsystem].filter((subsystem) => subsystem !== undefined);
   return { chassis, thermal, power, sensors, fans, subsystems, powerSupplies, environment };

@@ -1,11 +1,10 @@
 import { SourceError } from '../../engine/errors.ts';
-import { parseJson as parse } from '../json.ts';
+import { isObject, type JsonObject, numberIn, objectOf, parseJson as parse } from '../json.ts';
 
-/**
- * Helpers for FRR's JSON. A number or string that is missing or has the wrong type becomes undefined, never 0.
- * `readObject` and `readList` throw for a wrong type, because an empty result would look as if all items were gone.
+/*
+ * Helpers for FRR's JSON. `readObject` and `readList` throw for a wrong type, because an empty result would look as if
+ * all items were gone.
  */
-export type JsonObject = Readonly<Record<string, unknown>>;
 
 /** @throws SourceError protocol */
 export function parseJson(text: string, command: string): unknown {
@@ -20,19 +19,6 @@ export function parseJson(text: string, command: string): unknown {
 }
 
 export const firstLine = (text: string): string => (text.trim().split('\n', 1)[0] as string).slice(0, 120);
-
-const isObject = (value: unknown): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
-/** Returns an empty object if the value is not an object. */
-export const objectOf = (value: unknown): JsonObject => (isObject(value) ? value : {});
-
-/** Returns an empty list if the value is not a list. */
-export const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
-
-export const objectIn = (object: unknown, key: string): JsonObject => objectOf(objectOf(object)[key]);
-
-export const listIn = (object: unknown, key: string): readonly unknown[] => listOf(objectOf(object)[key]);
 
 /**
  * Returns an empty object if the value is missing.
@@ -56,11 +42,6 @@ export function readList(value: unknown, name: string): readonly unknown[] {
 }
 
 export const excerpt = (value: unknown): string => String(JSON.stringify(value)).slice(0, 80);
-
-export function numberIn(object: unknown, key: string): number | undefined {
-  const value = objectOf(object)[key];
-  return typeof value === 'number' && Number.isFinite(value) ? value : undefined;
-}
 
 /** FRR uses 32-bit integers for counts. After an underflow, values are slightly below 2^32, or negative. */
 const MAX_COUNT = 2 ** 31;
@@ -88,12 +69,6 @@ export function asnIn(object: unknown, key: string): number | undefined {
   const number = Number(high) * 65_536 + Number(low);
   const isValid = number < 2 ** 32 && (high === '0' || Number(low) < 65_536);
   return isValid ? number : undefined;
-}
-
-/** Returns undefined for an empty string. */
-export function textIn(object: unknown, key: string): string | undefined {
-  const value = objectOf(object)[key];
-  return typeof value === 'string' && value !== '' ? value : undefined;
 }
 
 export const isSet = (object: unknown, key: string): boolean => objectOf(object)[key] === true;

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type Item, indexItems, itemsAt, numberAt, requireItem, textAt } from './json.ts';
+import { indexObjects, type JsonObject, numberIn, objectsIn, requireObject, textIn } from '../../json.ts';
 
 export interface CrushRule {
   readonly name: string;
@@ -15,22 +15,22 @@ export interface CrushRule {
 
 /** `osd crush dump`: the location of each device, and how rules distribute copies. */
 export function decodeCrushMap(answer: unknown) {
-  const map = requireItem(answer, 'osd crush dump');
-  const buckets = itemsAt(map, 'buckets');
+  const map = requireObject(answer, 'osd crush dump');
+  const buckets = objectsIn(map, 'buckets');
   const locations = locateDevices(buckets);
-  const bucketTypes = new Map(buckets.map((bucket) => [textAt(bucket, 'name') ?? '', textAt(bucket, 'type_name')]));
+  const bucketTypes = new Map(buckets.map((bucket) => [textIn(bucket, 'name') ?? '', textIn(bucket, 'type_name')]));
   return {
     /** By OSD number. */
-    devices: indexItems(itemsAt(map, 'devices'), 'id', (device) => ({
-      deviceClass: textAt(device, 'class'),
-      location: locations.get(numberAt(device, 'id') ?? 0) ?? new Map<string, string>(),
+    devices: indexObjects(objectsIn(map, 'devices'), 'id', (device) => ({
+      deviceClass: textIn(device, 'class'),
+      location: locations.get(numberIn(device, 'id') ?? 0) ?? new Map<string, string>(),
     })),
     rules: new Map(
-      itemsAt(map, 'rules').flatMap((rule) => {
-        const [id, name] = [numberAt(rule, 'rule_id'), textAt(rule, 'rule_name')];
+      objectsIn(map, 'rules').flatMap((rule) => {
+        const [id, name] = [numberIn(rule, 'rule_id'), textIn(rule, 'rule_name')];
         return id === undefined || name === undefined
           ? []
-          : [[id, { name, ...readSteps(itemsAt(rule, 'steps'), bucketTypes) }] as const];
+          : [[id, { name, ...readSteps(objectsIn(rule, 'steps'), bucketTypes) }] as const];
       }),
     ),
   };
@@ -40,11 +40,11 @@ export function decodeCrushMap(answer: unknown) {
  * Maps each device to its enclosing buckets by type, such as `{ host: 'node1', rack: 'r1', root: 'default' }`. Ignores
  * shadow buckets such as `default~hdd`, which contain the devices of one class.
  */
-function locateDevices(allBuckets: readonly Item[]): ReadonlyMap<number, ReadonlyMap<string, string>> {
-  const buckets = allBuckets.filter((bucket) => !textAt(bucket, 'name')?.includes('~'));
-  const parents = new Map<number, Item>();
+function locateDevices(allBuckets: readonly JsonObject[]): ReadonlyMap<number, ReadonlyMap<string, string>> {
+  const buckets = allBuckets.filter((bucket) => !textIn(bucket, 'name')?.includes('~'));
+  const parents = new Map<number, JsonObject>();
   for (const bucket of buckets) {
-    for (const item of itemsAt(bucket, 'items')) parents.set(numberAt(item, 'id') ?? 0, bucket);
+    for (const item of objectsIn(bucket, 'items')) parents.set(numberIn(item, 'id') ?? 0, bucket);
   }
   const locations = new Map<number, ReadonlyMap<string, string>>();
   for (const id of parents.keys()) {
@@ -53,8 +53,8 @@ function locateDevices(allBuckets: readonly Item[]): ReadonlyMap<number, Readonl
     // The depth limit ends the loop if the received map has a cycle.
     let bucket = parents.get(id);
     for (let depth = 0; bucket && depth < 32; depth++) {
-      location.set(textAt(bucket, 'type_name') ?? '', textAt(bucket, 'name') ?? '');
-      bucket = parents.get(numberAt(bucket, 'id') ?? 0);
+      location.set(textIn(bucket, 'type_name') ?? '', textIn(bucket, 'name') ?? '');
+      bucket = parents.get(numberIn(bucket, 'id') ?? 0);
     }
     locations.set(id, location);
   }
@@ -69,10 +69,13 @@ function locateDevices(allBuckets: readonly Item[]): ReadonlyMap<number, Readonl
  * domain is the type of these buckets, and each bucket holds several chunks. The same applies if several `take` steps
  * each choose OSDs, as for the sites of a stretch cluster.
  */
-function readSteps(steps: readonly Item[], types: ReadonlyMap<string, string | undefined>): Omit<CrushRule, 'name'> {
+function readSteps(
+  steps: readonly JsonObject[],
+  types: ReadonlyMap<string, string | undefined>,
+): Omit<CrushRule, 'name'> {
   const takes = steps.flatMap((step, start) => {
     if (step['op'] !== 'take') return [];
-    const [root = '', deviceClass] = textAt(step, 'item_name')?.split('~') ?? [];
+    const [root = '', deviceClass] = textIn(step, 'item_name')?.split('~') ?? [];
     return { start, root, deviceClass };
   });
   const roots = [...new Set(takes.flatMap(({ root }) => root || []))];
@@ -86,15 +89,15 @@ function readSteps(steps: readonly Item[], types: ReadonlyMap<string, string | u
 
 /** @param siteType type of the bucket in the `take` step; undefined unless the rule takes several buckets */
 function readChoices(
-  steps: readonly Item[],
+  steps: readonly JsonObject[],
   siteType: string | undefined,
 ): Pick<CrushRule, 'failureDomain' | 'copiesPerDomain'> {
-  const choices = steps.filter((step) => /^choose/.test(textAt(step, 'op') ?? ''));
-  const [domainStep = choices[0], parentStep] = choices.filter((step) => numberAt(step, 'num') !== 1).reverse();
+  const choices = steps.filter((step) => /^choose/.test(textIn(step, 'op') ?? ''));
+  const [domainStep = choices[0], parentStep] = choices.filter((step) => numberIn(step, 'num') !== 1).reverse();
   if (!domainStep) return { failureDomain: undefined };
-  const copiesPerDomain = numberAt(domainStep, 'num') ?? 0;
-  const parentType = parentStep ? textAt(parentStep, 'type') : siteType;
+  const copiesPerDomain = numberIn(domainStep, 'num') ?? 0;
+  const parentType = parentStep ? textIn(parentStep, 'type') : siteType;
   return parentType !== undefined && copiesPerDomain > 1 && domainStep['type'] === 'osd'
     ? { failureDomain: parentType, copiesPerDomain }
-    : { failureDomain: textAt(domainStep, 'type') };
+    : { failureDomain: textIn(domainStep, 'type') };
 }

@@ -1,8 +1,7 @@
 import { yieldIfNeeded } from '../../../engine/event-loop.ts';
 import type { DriveReport, Smart } from '../../drive.ts';
 import { mediaOf, recentSamples, serialOf, sumErrors, withGrowth, wwnOf } from '../../drive.ts';
-import { parseJson } from '../../json.ts';
-import { type Item, itemAt, numberAt, requireItem, textAt } from './json.ts';
+import { type JsonObject, numberIn, objectIn, parseJson, requireObject, textIn } from '../../json.ts';
 import { decodeSmart } from './smart/smart.ts';
 
 export interface DeviceHealth extends Omit<DriveReport, 'id'> {
@@ -49,23 +48,23 @@ async function splitSamples(output: Buffer) {
 }
 
 /** An invalid sample counts like a failure of smartctl. */
-function parseSample(bytes: Buffer): Item {
+function parseSample(bytes: Buffer): JsonObject {
   try {
     // It ends with a comma, or with the last brace of the answer.
-    return requireItem(parseJson(bytes.toString().trimEnd().slice(0, -1)), 'sample');
+    return requireObject(parseJson(bytes.toString().trimEnd().slice(0, -1)), 'sample');
   } catch {
     return {};
   }
 }
 
-function decodeIdentity(item: Item): Omit<DriveReport, 'id'> {
-  const hex = (key: string, digits: number) => numberAt(itemAt(item, 'wwn'), key)?.toString(16).padStart(digits, '0');
-  const rpm = numberAt(item, 'rotation_rate') ?? (item['nvme_smart_health_information_log'] ? 0 : undefined);
+function decodeIdentity(item: JsonObject): Omit<DriveReport, 'id'> {
+  const hex = (key: string, digits: number) => numberIn(objectIn(item, 'wwn'), key)?.toString(16).padStart(digits, '0');
+  const rpm = numberIn(item, 'rotation_rate') ?? (item['nvme_smart_health_information_log'] ? 0 : undefined);
   return {
-    serial: serialOf(textAt(item, 'serial_number')),
-    wwn: wwnOf(textAt(item, 'logical_unit_id') ?? [hex('naa', 1), hex('oui', 6), hex('id', 9)].join('')),
-    model: textAt(item, 'model_name') ?? textAt(item, 'scsi_model_name'),
-    sizeBytes: numberAt(itemAt(item, 'user_capacity'), 'bytes'),
+    serial: serialOf(textIn(item, 'serial_number')),
+    wwn: wwnOf(textIn(item, 'logical_unit_id') ?? [hex('naa', 1), hex('oui', 6), hex('id', 9)].join('')),
+    model: textIn(item, 'model_name') ?? textIn(item, 'scsi_model_name'),
+    sizeBytes: numberIn(objectIn(item, 'user_capacity'), 'bytes'),
     media: mediaOf(rpm),
   };
 }

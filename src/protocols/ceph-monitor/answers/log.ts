@@ -1,4 +1,4 @@
-import { type Item, itemsOf, textAt } from './json.ts';
+import { type JsonObject, objectsOf, textIn } from '../../json.ts';
 
 /** A line of the cluster log, or a crash. */
 export interface LogLine {
@@ -35,7 +35,8 @@ const blocklisting = /^Evicting \(and bl[ao]cklisting\) client session (\d+) \((
 const evictionReasons = /^(?:evicting unresponsive client (?:([\w.-]+)(?::(\S+))? \()?|client id )(\d+)\b/;
 
 /** Crashes have a time with a space instead of the `T` in some releases. */
-const timeAt = (item: Item, key: string): number => Date.parse(textAt(item, key)?.replace(/[ _]/, 'T') ?? '') || 0;
+const timeAt = (item: JsonObject, key: string): number =>
+  Date.parse(textIn(item, key)?.replace(/[ _]/, 'T') ?? '') || 0;
 
 /** `log last`: the warnings and errors, and the evictions, oldest first. */
 export function decodeLog(answer: unknown): {
@@ -45,9 +46,9 @@ export function decodeLog(answer: unknown): {
   const lines: LogLine[] = [];
   const evictions: Eviction[] = [];
   const reasons = new Map<string | undefined, Pick<Eviction, 'host' | 'user' | 'reason'>>();
-  for (const entry of itemsOf(answer)) {
+  for (const entry of objectsOf(answer)) {
     if (entry['channel'] !== 'cluster') continue;
-    const [text = '', daemon = 'ceph'] = [textAt(entry, 'message'), textAt(entry, 'name')];
+    const [text = '', daemon = 'ceph'] = [textIn(entry, 'message'), textIn(entry, 'name')];
     const [atMs, level] = [timeAt(entry, 'stamp'), levels.get(entry['priority'])];
     if (level && !healthReport.test(text))
       lines.push({ id: `${atMs} ${Number(entry['seq'])}`, atMs, daemon, level, text });
@@ -62,17 +63,17 @@ export function decodeLog(answer: unknown): {
 
 /** `crash ls-new`: the crashes that are not archived. */
 export const decodeCrashes = (answer: unknown): readonly LogLine[] =>
-  itemsOf(answer).map((crash) => {
-    const daemon = textAt(crash, 'entity_name') ?? 'unknown';
+  objectsOf(answer).map((crash) => {
+    const daemon = textIn(crash, 'entity_name') ?? 'unknown';
     const reason =
-      textAt(crash, 'assert_msg') ?? textAt(crash, 'assert_condition') ?? textAt(crash, 'mgr_python_exception');
-    const id = textAt(crash, 'crash_id')?.slice(0, 100) ?? '';
+      textIn(crash, 'assert_msg') ?? textIn(crash, 'assert_condition') ?? textIn(crash, 'mgr_python_exception');
+    const id = textIn(crash, 'crash_id')?.slice(0, 100) ?? '';
     const text = `${daemon} has crashed${reason ? `: ${reason.trim()}` : ''} (ceph crash info ${id})`;
     return {
       id,
       atMs: timeAt(crash, 'timestamp'),
       daemon,
-      host: textAt(crash, 'utsname_hostname'),
+      host: textIn(crash, 'utsname_hostname'),
       level: 'error',
       text,
     };

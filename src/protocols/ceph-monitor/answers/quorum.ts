@@ -1,19 +1,19 @@
-import { entriesAt, itemAt, itemsAt, numberAt, requireItem, textAt, textsAt } from './json.ts';
+import { entriesIn, numberIn, objectIn, objectsIn, requireObject, textIn, textsIn } from '../../json.ts';
 
 /** `quorum_status` */
 export function decodeQuorum(answer: unknown) {
-  const status = requireItem(answer, 'quorum_status');
+  const status = requireObject(answer, 'quorum_status');
   return {
-    fsid: textAt(itemAt(status, 'monmap'), 'fsid'),
+    fsid: textIn(objectIn(status, 'monmap'), 'fsid'),
     /** Names of the monitors in the quorum; empty during an election. */
-    members: textsAt(status, 'quorum_names'),
-    leader: textAt(status, 'quorum_leader_name'),
-    electionEpoch: numberAt(status, 'election_epoch'),
+    members: textsIn(status, 'quorum_names'),
+    leader: textIn(status, 'quorum_leader_name'),
+    electionEpoch: numberIn(status, 'election_epoch'),
     /** Time since the last election. */
-    ageSeconds: numberAt(status, 'quorum_age'),
-    mons: itemsAt(itemAt(status, 'monmap'), 'mons').flatMap((mon) => {
-      const name = textAt(mon, 'name');
-      return name === undefined ? [] : [{ name, address: hostOf(textAt(mon, 'public_addr')) }];
+    ageSeconds: numberIn(status, 'quorum_age'),
+    mons: objectsIn(objectIn(status, 'monmap'), 'mons').flatMap((mon) => {
+      const name = textIn(mon, 'name');
+      return name === undefined ? [] : [{ name, address: hostOf(textIn(mon, 'public_addr')) }];
     }),
   };
 }
@@ -24,10 +24,10 @@ const hostOf = (address: string | undefined): string | undefined =>
 
 /** Clock skew of each monitor from the leader in seconds (`time-sync-status`). Only the leader measures it. */
 export function decodeClocks(answer: unknown): ReadonlyMap<string, number> {
-  const skews = entriesAt(requireItem(answer, 'time-sync-status'), 'time_skew_status');
+  const skews = entriesIn(requireObject(answer, 'time-sync-status'), 'time_skew_status');
   return new Map(
     skews.flatMap(([mon, status]) => {
-      const skew = numberAt(status, 'skew');
+      const skew = numberIn(status, 'skew');
       return skew === undefined ? [] : [[mon, skew] as const];
     }),
   );

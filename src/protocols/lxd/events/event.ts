@@ -1,5 +1,5 @@
 import { SourceError } from '../../../engine/errors.ts';
-import { parseJson } from '../../json.ts';
+import { isObject, parseJson } from '../../json.ts';
 import type { Operation } from '../api.ts';
 import { decodeEntity, type Entity } from '../entity.ts';
 import { isMaintenance, type Maintenance, maintenanceOf } from '../maintenance.ts';
@@ -154,9 +154,6 @@ function parse(text: string): Readonly<Record<string, unknown>> {
   if (!isObject(message)) throw invalidEventError();
   return message;
 }
-
-const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const invalidEventError = (): SourceError =>
   new SourceError('protocol', 'a message of /1.0/events is not an LXD event');

@@ -1,12 +1,13 @@
 import type { Clock } from '../../../engine/clock.ts';
 import { codeOf } from '../../../engine/errors.ts';
 import { clockOffsetSeconds } from '../../../protocols/clock-offset.ts';
+import { objectIn } from '../../../protocols/json.ts';
 import { RedfishConnection, type RedfishOptions } from '../../../protocols/redfish/connection.ts';
 import { EventLogs } from '../../../protocols/redfish/event-log.ts';
 import type { RedfishEntry } from '../../../protocols/redfish/log-entry.ts';
 import { PacedConnection } from '../../../protocols/redfish/paced-connection.ts';
 import { RedfishReader } from '../../../protocols/redfish/reader.ts';
-import { objectOf, pathOf, type Resource, textOf } from '../../../protocols/redfish/resource.ts';
+import { pathOf, type Resource, textOf } from '../../../protocols/redfish/resource.ts';
 import { type Area, type RedfishTree, walk } from '../../../protocols/redfish/walk.ts';
 import type { ReportUnread } from './hardware.ts';
 import {
@@ -135,7 +136,7 @@ export class RedfishBmc implements Bmc {
       .map((system) => isOnByPowerState[lowerCaseOf(system, 'PowerState')])
       .find((state) => state !== undefined);
     const intrusions = chassis.flatMap(
-      (tree) => isIntrudedByState[lowerCaseOf(objectOf(tree.chassis, 'PhysicalSecurity'), 'IntrusionSensor')] ?? [],
+      (tree) => isIntrudedByState[lowerCaseOf(objectIn(tree.chassis, 'PhysicalSecurity'), 'IntrusionSensor')] ?? [],
     );
     return {
       ...(isPowerOn === undefined ? {} : { isPowerOn }),

@@ -1,6 +1,7 @@
 import { codeOf } from '../../../engine/errors.ts';
+import { objectIn, objectsIn } from '../../../protocols/json.ts';
 import { isExpanded, type RedfishReader } from '../../../protocols/redfish/reader.ts';
-import { idOf, listOf, objectOf, pathKeyOf, pathOf, type Resource } from '../../../protocols/redfish/resource.ts';
+import { idOf, pathKeyOf, pathOf, type Resource } from '../../../protocols/redfish/resource.ts';
 import type { ChassisTree, RedfishTree } from '../../../protocols/redfish/walk.ts';
 import type { Component, ComponentKind, ReportItemError } from './hardware.ts';
 import {
@@ -227,12 +228,12 @@ function resourceToComponents(kind: ComponentRequest['kind'], resource: Resource
       listedFor: 'rollup',
     }));
   if (kind === 'volume' || kind === 'controller') {
-    const drives = linkedDriveIds(objectOf(resource, 'Links'));
+    const drives = linkedDriveIds(objectIn(resource, 'Links'));
     const storageId = idOf((pathOf(resource) ?? '').replace(/(\/[^/]+){2}\/?$/, ''));
     return withParts(toComponentsWithNestedFaults(kind, resource), drives.length > 0 ? drives : [storageId]);
   }
   if (kind !== 'storage') return toComponentsWithNestedFaults(kind, resource);
-  const controllers = listOf(resource, 'StorageControllers');
+  const controllers = objectsIn(resource, 'StorageControllers');
   const controllerFaults = controllers.flatMap((controller) => findNestedFaults('controller', controller));
   return [...storageToComponents(resource), ...controllerFaults, ...findBatteries(resource)];
 }

@@ -1,14 +1,12 @@
 import { describeBay, serialOf } from '../../../protocols/drive.ts';
+import { isObject, objectIn, objectsIn } from '../../../protocols/json.ts';
 import { isExpanded } from '../../../protocols/redfish/reader.ts';
 import {
   type Health,
   healthOf,
   idOf,
   isAbsent,
-  isResource,
   linkOf,
-  listOf,
-  objectOf,
   pathOf,
   placeOf,
   type Resource,
@@ -50,7 +48,7 @@ const requestsOfSystem = (system: Resource): ComponentRequest[] => [
   ...requestAll('storage', linkOf(system, 'SimpleStorage')),
   // HPE's Gen9 and Gen10 list the drives of a Smart Array here, and their `Storage` is empty.
   ...requestOne('smart_storage', hpeLinkOf(system, 'SmartStorage')),
-  ...listOf(system, 'PCIeDevices').flatMap((link) => requestOne('pcie_device', pathOf(link))),
+  ...objectsIn(system, 'PCIeDevices').flatMap((link) => requestOne('pcie_device', pathOf(link))),
   ...requestAll('pcie_device', linkOf(system, 'PCIeDevices')),
   ...requestAll('nic', linkOf(system, 'EthernetInterfaces')),
   ...requestAll('network_adapter', hpeLinkOf(system, 'NetworkAdapters')),
@@ -58,7 +56,7 @@ const requestsOfSystem = (system: Resource): ComponentRequest[] => [
 
 const hpeLinkOf = (resource: Resource, name: string): string | undefined =>
   ['Hpe', 'Hp']
-    .map((vendor) => linkOf(objectOf(objectOf(objectOf(resource, 'Oem'), vendor), 'Links'), name))
+    .map((vendor) => linkOf(objectIn(objectIn(objectIn(resource, 'Oem'), vendor), 'Links'), name))
     .find((path) => path !== undefined);
 
 /** A chassis can list drives that are missing from the `Storage` of the system. */
@@ -66,12 +64,12 @@ const requestsOfChassis = (chassis: Resource): ComponentRequest[] => [
   ...requestAll('drive', linkOf(chassis, 'Drives')),
   ...requestAll('pcie_device', linkOf(chassis, 'PCIeDevices') ?? hpeLinkOf(chassis, 'Devices')),
   ...requestAll('network_adapter', linkOf(chassis, 'NetworkAdapters')),
-  ...listOf(objectOf(chassis, 'Links'), 'Drives').flatMap((link) => requestOne('drive', pathOf(link))),
+  ...objectsIn(objectIn(chassis, 'Links'), 'Drives').flatMap((link) => requestOne('drive', pathOf(link))),
 ];
 
 /** Requests for the resources that this resource links to, such as the drives of a storage subsystem. */
 export function requestsOfResource(kind: ComponentRequest['kind'], resource: Resource): ComponentRequest[] {
-  const links = objectOf(resource, 'Links');
+  const links = objectIn(resource, 'Links');
   if (kind === 'network_adapter')
     // Older Redfish schemas have `NetworkPorts` instead of `Ports`.
     return requestAll('nic', linkOf(resource, 'Ports') ?? linkOf(resource, 'NetworkPorts'));
@@ -83,9 +81,9 @@ export function requestsOfResource(kind: ComponentRequest['kind'], resource: Res
     ];
   if (kind !== 'storage') return [];
   // Some BMCs list controllers in both `StorageControllers` and `Controllers`.
-  const hasInlineControllers = listOf(resource, 'StorageControllers').some(isExpanded);
+  const hasInlineControllers = objectsIn(resource, 'StorageControllers').some(isExpanded);
   return [
-    ...listOf(resource, 'Drives').flatMap((link) => requestOne('drive', pathOf(link))),
+    ...objectsIn(resource, 'Drives').flatMap((link) => requestOne('drive', pathOf(link))),
     ...requestAll('drive', linkOf(resource, 'Drives')),
     ...requestAll('volume', linkOf(resource, 'Volumes')),
     ...(hasInlineControllers ? [] : requestAll('controller', linkOf(resource, 'Controllers'))),
@@ -93,7 +91,7 @@ export function requestsOfResource(kind: ComponentRequest['kind'], resource: Res
     ...requestAll('drive', linkOf(links, 'PhysicalDrives')),
     ...requestAll('drive', linkOf(links, 'Drives')),
     ...requestAll('volume', linkOf(links, 'LogicalDrives')),
-    ...listOf(links, 'Batteries').flatMap((link) => requestOne('battery', pathOf(link))),
+    ...objectsIn(links, 'Batteries').flatMap((link) => requestOne('battery', pathOf(link))),
   ];
 }
 
@@ -101,7 +99,7 @@ export function requestsOfResource(kind: ComponentRequest['kind'], resource: Res
 export function storageToComponents(storage: Resource): Component[] {
   const parentId = idOf(pathOf(storage) ?? '');
   const convertList = (kind: ComponentKind, key: string) =>
-    listOf(storage, key).flatMap((entry, index) => {
+    objectsIn(storage, key).flatMap((entry, index) => {
       const id = textOf(entry, 'MemberId', 'MemberID', 'Id', 'Name') ?? String(index);
       return isExpanded(entry) ? toComponents(kind, entry, `${parentId}.${id}`) : [];
     });
@@ -114,7 +112,7 @@ export function storageToComponents(storage: Resource): Component[] {
 
 /** The health of a resource that only groups other components. */
 export function toSummaries(resource: Resource, id: string): Component[] {
-  const ownHealth = healthOf({ Status: { Health: objectOf(resource, 'Status')['Health'] } }) ?? 'ok';
+  const ownHealth = healthOf({ Status: { Health: objectIn(resource, 'Status')['Health'] } }) ?? 'ok';
   const listedFor = ownHealth === 'ok' ? 'rollup' : 'health';
   return toComponents('controller', resource, id).map((summary) => ({ ...summary, listedFor }));
 }
@@ -133,7 +131,7 @@ export function withoutHealthySummaries<T extends Component>(components: readonl
 }
 
 export const linkedDriveIds = (resource: Resource): readonly string[] =>
-  listOf(resource, 'Drives').map((link) => idOf(pathOf(link) ?? ''));
+  objectsIn(resource, 'Drives').map((link) => idOf(pathOf(link) ?? ''));
 
 export const withParts = (components: readonly Component[], partIds: readonly string[]): Component[] =>
   components.map((component) => (isUnhealthy(component) ? { ...component, partIds } : component));
@@ -143,11 +141,11 @@ export const redundancyComponents = ({ chassis, power, subsystems, thermal }: Ch
   const parentId = idOf(pathOf(chassis) ?? '');
   // The id includes `power` or `cooling`, so that it stays the same while the other list is unreadable.
   const lists: (readonly [purpose: string, entries: readonly Resource[]])[] = [
-    ['power', listOf(power, 'Redundancy')],
-    ['cooling', listOf(thermal, 'Redundancy')],
+    ['power', objectsIn(power, 'Redundancy')],
+    ['cooling', objectsIn(thermal, 'Redundancy')],
     ...subsystems.flatMap((subsystem) => [
-      ['power', listOf(subsystem, 'PowerSupplyRedundancy')] as const,
-      ['cooling', listOf(subsystem, 'FanRedundancy')] as const,
+      ['power', objectsIn(subsystem, 'PowerSupplyRedundancy')] as const,
+      ['cooling', objectsIn(subsystem, 'FanRedundancy')] as const,
     ]),
   ];
   return lists.flatMap(([purpose, entries]) =>
@@ -163,9 +161,9 @@ export const redundancyComponents = ({ chassis, power, subsystems, thermal }: Ch
  * may report a warning for such a group.
  */
 const providesRedundancy = (group: Resource): boolean =>
-  textOf(objectOf(group, 'Status'), 'State') !== 'Disabled' &&
+  textOf(objectIn(group, 'Status'), 'State') !== 'Disabled' &&
   textOf(group, 'Mode', 'RedundancyType') !== 'NotRedundant' &&
-  [...listOf(group, 'RedundancySet'), ...listOf(group, 'RedundancyGroup')].length !== 1;
+  [...objectsIn(group, 'RedundancySet'), ...objectsIn(group, 'RedundancyGroup')].length !== 1;
 
 /** Converts a resource to a component. Returns an empty list if it has no health and no other property to expose. */
 export function toComponents(
@@ -196,8 +194,8 @@ const healthByDimmStatus: Readonly<Record<string, Health>> = {
 
 /** Health of a memory module in an HPE server, where a failed module has no `Status`. */
 function dimmHealthOf(module: Resource): Health | undefined {
-  const { Hp, Hpe } = objectOf(module, 'Oem');
-  const oem = [Hpe, Hp].find(isResource) ?? {};
+  const { Hp, Hpe } = objectIn(module, 'Oem');
+  const oem = [Hpe, Hp].find(isObject) ?? {};
   return healthByDimmStatus[textOf(oem, 'DIMMStatus') ?? ''];
 }
 

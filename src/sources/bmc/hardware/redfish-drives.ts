@@ -1,7 +1,8 @@
 import type { Smart } from '../../../protocols/drive.ts';
 import { judgeNvmeWarnings, wwnOf } from '../../../protocols/drive.ts';
+import { objectIn, objectsIn } from '../../../protocols/json.ts';
 import { isExpanded } from '../../../protocols/redfish/reader.ts';
-import { linkOf, listOf, numberOf, objectOf, type Resource, textOf } from '../../../protocols/redfish/resource.ts';
+import { linkOf, numberOf, type Resource, textOf } from '../../../protocols/redfish/resource.ts';
 import type { Component } from './hardware.ts';
 import { omitUndefined } from './hardware.ts';
 
@@ -9,7 +10,7 @@ export function driveProperties(resource: Resource): Partial<Component> {
   const details = describeDrive(resource);
   const drive = omitUndefined({
     sizeBytes: (numberOf(resource, 'CapacityBytes') ?? 2 ** 20 * (numberOf(resource, 'CapacityMiB') ?? 0)) || undefined,
-    wwn: listOf(resource, 'Identifiers').flatMap((identifier) => wwnOf(textOf(identifier, 'DurableName')) ?? [])[0],
+    wwn: objectsIn(resource, 'Identifiers').flatMap((identifier) => wwnOf(textOf(identifier, 'DurableName')) ?? [])[0],
     smart: smartOf(resource),
   });
   return omitUndefined({
@@ -24,15 +25,15 @@ const unlessEmpty = <T extends object>(value: T): T | undefined =>
 
 /** The path of the metrics of an NVMe drive, unless the drive includes them. */
 export const metricsLinkOf = (drive: Resource): string | undefined =>
-  /^(SAS|SATA)$/.test(textOf(drive, 'Protocol') ?? '') || isExpanded(objectOf(drive, 'Metrics'))
+  /^(SAS|SATA)$/.test(textOf(drive, 'Protocol') ?? '') || isExpanded(objectIn(drive, 'Metrics'))
     ? undefined
     : linkOf(drive, 'Metrics');
 
-const supermicroOf = (drive: Resource): Resource => objectOf(objectOf(drive, 'Oem'), 'Supermicro');
+const supermicroOf = (drive: Resource): Resource => objectIn(objectIn(drive, 'Oem'), 'Supermicro');
 
 /** From `NVMeSMART` of DriveMetrics (DSP2046), or from the fields of HPE's Smart Array and of Supermicro. */
 function smartOf(drive: Resource): Smart | undefined {
-  const log = unlessEmpty(objectOf(objectOf(drive, 'Metrics'), 'NVMeSMART'));
+  const log = unlessEmpty(objectIn(objectIn(drive, 'Metrics'), 'NVMeSMART'));
   if (!log)
     return unlessEmpty(
       omitUndefined({
@@ -41,7 +42,7 @@ function smartOf(drive: Resource): Smart | undefined {
         powerOnHours: numberOf(drive, 'PowerOnHours'),
       }),
     );
-  const { OverallSubsystemDegraded: degraded, ...others } = objectOf(log, 'CriticalWarnings');
+  const { OverallSubsystemDegraded: degraded, ...others } = objectIn(log, 'CriticalWarnings');
   return {
     ...judgeNvmeWarnings({
       isDegraded: degraded === true,
@@ -69,16 +70,16 @@ function lifeLeftOf(drive: Resource): number | undefined {
   const leftFromUsed = usedPercent > MAX_USED_PERCENT ? -1 : Math.max(0, 100 - usedPercent);
   const leftPercent = numberOf(drive, 'PredictedMediaLifeLeftPercent') ?? leftFromUsed;
   // Cisco BMCs return 0 for hard disks. Dell BMCs return 0 for drives that Dell has not certified.
-  const dellDisk = objectOf(objectOf(objectOf(drive, 'Oem'), 'Dell'), 'DellPhysicalDisk');
+  const dellDisk = objectIn(objectIn(objectIn(drive, 'Oem'), 'Dell'), 'DellPhysicalDisk');
   const isInvalid = leftPercent < 0 || (leftPercent === 0 && textOf(dellDisk, 'Certified') === 'No');
   return isInvalid || textOf(drive, 'MediaType') === 'HDD' ? undefined : leftPercent / 100;
 }
 
 function describeDrive(drive: Resource): NonNullable<Component['details']> {
-  const location = objectOf(objectOf(drive, 'PhysicalLocation'), 'PartLocation');
+  const location = objectIn(objectIn(drive, 'PhysicalLocation'), 'PartLocation');
   const ordinal = numberOf(location, 'LocationOrdinalValue');
   // In older Redfish schemas, `Location` is a list.
-  const olderLocation = textOf(drive, 'Location') ?? textOf(listOf(drive, 'Location')[0] ?? {}, 'Info');
+  const olderLocation = textOf(drive, 'Location') ?? textOf(objectsIn(drive, 'Location')[0] ?? {}, 'Info');
   return omitUndefined({
     slot: textOf(location, 'ServiceLabel') ?? (ordinal === undefined ? olderLocation : String(ordinal)),
     model: textOf(drive, 'Model'),

@@ -1,14 +1,5 @@
-import {
-  healthOf,
-  healths,
-  idOf,
-  isResource,
-  listOf,
-  objectOf,
-  pathOf,
-  type Resource,
-  textOf,
-} from '../../../protocols/redfish/resource.ts';
+import { isObject, objectIn, objectsIn } from '../../../protocols/json.ts';
+import { healthOf, healths, idOf, pathOf, type Resource, textOf } from '../../../protocols/redfish/resource.ts';
 import type { Component, ComponentHealth, ComponentKind } from './hardware.ts';
 
 /** Arrays that are not searched for faults, because their entries become sensors or components of their own. */
@@ -27,7 +18,7 @@ export function findNestedFaults(kind: ComponentKind, resource: Resource, hasSib
   const parentId = idOf(pathOf(resource) ?? '');
   const find = (value: unknown, keys: readonly string[]): Component[] => {
     if (Array.isArray(value)) return value.flatMap((element, index) => find(element, [...keys, String(index)]));
-    if (!isResource(value)) return [];
+    if (!isObject(value)) return [];
     const nestedFaults = Object.entries(value).flatMap(([key, property]) =>
       skippedKeys.has(key) ? [] : find(property, [...keys, key]),
     );
@@ -53,11 +44,11 @@ const healthByStatus: Readonly<Record<string, ComponentHealth>> = {
 /** Batteries of RAID controllers. HPE lists them in the chassis, iLO 4 in the system, and Dell in the controller. */
 export function findBatteries(resource: Resource): Component[] {
   const parentId = idOf(pathOf(resource) ?? '');
-  const { Dell, Hp, Hpe } = objectOf(resource, 'Oem');
+  const { Dell, Hp, Hpe } = objectIn(resource, 'Oem');
   const hpeBatteries = [Hpe, Hp]
-    .filter(isResource)
-    .flatMap((oem) => [...listOf(oem, 'SmartStorageBattery'), ...listOf(oem, 'Battery')]);
-  const dellBattery = isResource(Dell) ? objectOf(Dell, 'DellControllerBattery') : {};
+    .filter(isObject)
+    .flatMap((oem) => [...objectsIn(oem, 'SmartStorageBattery'), ...objectsIn(oem, 'Battery')]);
+  const dellBattery = isObject(Dell) ? objectIn(Dell, 'DellControllerBattery') : {};
   const dellHealth = healthByStatus[textOf(dellBattery, 'PrimaryStatus')?.toLowerCase() ?? ''];
   const dellName = textOf(dellBattery, 'Name') ?? 'Battery';
   return [

@@ -1,4 +1,5 @@
 import { serialOf } from '../../../protocols/drive.ts';
+import { objectIn, objectsIn } from '../../../protocols/json.ts';
 import {
   entryKeyOf,
   idOf,
@@ -6,9 +7,7 @@ import {
   isInactive,
   isOffline,
   linkOf,
-  listOf,
   numberOf,
-  objectOf,
   pathKeyOf,
   pathOf,
   placeOf,
@@ -34,8 +33,8 @@ export function toServerPower({ chassis }: RedfishTree): ServerPower {
   };
   return omitZeroWatts({
     watts: totalWatts(serverChassis),
-    minimumWatts: singleValue((tree) => numberOf(objectOf(powerControlOf(tree), 'PowerMetrics'), 'MinConsumedWatts')),
-    maximumWatts: singleValue((tree) => numberOf(objectOf(powerControlOf(tree), 'PowerMetrics'), 'MaxConsumedWatts')),
+    minimumWatts: singleValue((tree) => numberOf(objectIn(powerControlOf(tree), 'PowerMetrics'), 'MinConsumedWatts')),
+    maximumWatts: singleValue((tree) => numberOf(objectIn(powerControlOf(tree), 'PowerMetrics'), 'MaxConsumedWatts')),
     limitWatts: singleValue(limitOf),
     energyJoules: singleValue(joulesOf),
   });
@@ -46,10 +45,10 @@ export function toServerPower({ chassis }: RedfishTree): ServerPower {
  * chassis does, returns that one. Inner chassis that are cards or other components are ignored.
  */
 function selectChassis(all: readonly ChassisTree[]): readonly ChassisTree[] {
-  const linksOf = ({ chassis }: ChassisTree) => objectOf(chassis, 'Links');
+  const linksOf = ({ chassis }: ChassisTree) => objectIn(chassis, 'Links');
   const allKeys = new Set(all.map(({ chassis }) => pathKeyOf(pathOf(chassis))));
   const nested = new Set(
-    all.flatMap((tree) => listOf(linksOf(tree), 'Contains').map((link) => pathKeyOf(pathOf(link)))),
+    all.flatMap((tree) => objectsIn(linksOf(tree), 'Contains').map((link) => pathKeyOf(pathOf(link)))),
   );
   const outermost = all.filter(
     (tree) =>
@@ -64,21 +63,21 @@ function selectChassis(all: readonly ChassisTree[]): readonly ChassisTree[] {
 const isComponentChassis = ({ chassis }: ChassisTree): boolean =>
   /^(component|module|card|expansion|zone)$/i.test(textOf(chassis, 'ChassisType') ?? '');
 
-const powerControlOf = ({ power }: ChassisTree): Resource => listOf(power, 'PowerControl')[0] ?? {};
+const powerControlOf = ({ power }: ChassisTree): Resource => objectsIn(power, 'PowerControl')[0] ?? {};
 
 /** iDRAC reports this value if no power limit is set. */
 const NO_LIMIT_WATTS = 32_767;
 
 function limitOf(tree: ChassisTree): number | undefined {
-  const watts = numberOf(objectOf(powerControlOf(tree), 'PowerLimit'), 'LimitInWatts');
+  const watts = numberOf(objectIn(powerControlOf(tree), 'PowerLimit'), 'LimitInWatts');
   if (watts === NO_LIMIT_WATTS) return undefined;
-  return watts || numberOf(objectOf(tree.environment, 'PowerLimitWatts'), 'SetPoint');
+  return watts || numberOf(objectIn(tree.environment, 'PowerLimitWatts'), 'SetPoint');
 }
 
 const JOULES_PER_KWH = 3_600_000;
 
 function joulesOf({ environment }: ChassisTree): number | undefined {
-  const kilowattHours = numberOf(objectOf(environment, 'EnergykWh'), 'Reading');
+  const kilowattHours = numberOf(objectIn(environment, 'EnergykWh'), 'Reading');
   return kilowattHours === undefined ? undefined : kilowattHours * JOULES_PER_KWH;
 }
 
@@ -90,7 +89,7 @@ function totalWatts(trees: readonly ChassisTree[]): number | undefined {
 
 const wattsOf = (tree: ChassisTree): number | undefined =>
   numberOf(powerControlOf(tree), 'PowerConsumedWatts') ||
-  numberOf(objectOf(tree.environment, 'PowerWatts'), 'Reading') ||
+  numberOf(objectIn(tree.environment, 'PowerWatts'), 'Reading') ||
   undefined;
 
 /** Power supplies of all chassis, with the vendor's names and ids. */
@@ -98,7 +97,7 @@ export function toPowerSupplies({ chassis }: RedfishTree): PowerSupply[] {
   const supplies = chassis.flatMap((tree) => {
     const chassisId = idOf(pathOf(tree.chassis) ?? '') || textOf(tree.chassis, 'Id') || '';
     const prefixId = (id: string) => (chassisId === '' ? id : `${chassisId}.${id}`);
-    const oldList = withNamesOfEmptyBays(listOf(tree.power, 'PowerSupplies')).map((supply, index) => {
+    const oldList = withNamesOfEmptyBays(objectsIn(tree.power, 'PowerSupplies')).map((supply, index) => {
       const id = prefixId(textOf(supply, 'MemberId', 'MemberID', 'Id') ?? String(index));
       return toListedSupply(supply, index, id, {
         inputWatts: numberOf(supply, 'PowerInputWatts'),
@@ -109,9 +108,9 @@ export function toPowerSupplies({ chassis }: RedfishTree): PowerSupply[] {
     const newList = tree.powerSupplies.map(({ metrics, supply }, index) => {
       const id = idOf(pathOf(supply) ?? '') || prefixId(textOf(supply, 'Id') ?? String(index));
       return toListedSupply(supply, index, id, {
-        inputWatts: numberOf(objectOf(metrics, 'InputPowerWatts'), 'Reading'),
-        outputWatts: numberOf(objectOf(metrics, 'OutputPowerWatts'), 'Reading'),
-        inputVolts: numberOf(objectOf(metrics, 'InputVoltage'), 'Reading'),
+        inputWatts: numberOf(objectIn(metrics, 'InputPowerWatts'), 'Reading'),
+        outputWatts: numberOf(objectIn(metrics, 'OutputPowerWatts'), 'Reading'),
+        inputVolts: numberOf(objectIn(metrics, 'InputVoltage'), 'Reading'),
       });
     });
     // Uses the newer schema (PowerSubsystem) unless the older one (Power) lists more supplies.

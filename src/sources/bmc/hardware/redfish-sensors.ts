@@ -1,11 +1,10 @@
+import { objectIn, objectsIn } from '../../../protocols/json.ts';
 import {
   entryKeyOf,
   healthOf,
   isAbsent,
   isInactive,
-  listOf,
   numberOf,
-  objectOf,
   pathOf,
   type Resource,
   textOf,
@@ -108,16 +107,16 @@ const isFaulty = ({ health }: SensorReport): boolean => health === 'noncritical'
 
 function sensorsOfOlderModel({ power, thermal }: ChassisTree): SensorReport[] {
   return [
-    ...listOf(thermal, 'Temperatures').map((entry, index) => {
+    ...objectsIn(thermal, 'Temperatures').map((entry, index) => {
       const reading = numberOf(entry, 'ReadingCelsius') ?? numberOf(entry, 'CurrentReading');
       return toReport(entry, readingTypes.Temperature, reading, `t${index}`);
     }),
-    ...listOf(thermal, 'Fans').map((entry, index) => {
+    ...objectsIn(thermal, 'Fans').map((entry, index) => {
       const isPercent = /^(percent|%)/i.test(textOf(entry, 'ReadingUnits', 'Units') ?? '');
       const reading = numberOf(entry, 'Reading') ?? numberOf(entry, 'ReadingRPM') ?? numberOf(entry, 'CurrentReading');
       return toReport(entry, readingTypes[isPercent ? 'Percent' : 'Rotational'], reading, `f${index}`);
     }),
-    ...listOf(power, 'Voltages').map((entry, index) =>
+    ...objectsIn(power, 'Voltages').map((entry, index) =>
       toReport(entry, readingTypes.Voltage, numberOf(entry, 'ReadingVolts'), `v${index}`),
     ),
   ];
@@ -143,7 +142,7 @@ function typeOf(sensor: Resource): SensorType | undefined {
 }
 
 function toFanReport(fan: Resource, index: number): SensorReport {
-  const speed = objectOf(fan, 'SpeedPercent');
+  const speed = objectIn(fan, 'SpeedPercent');
   const rpm = numberOf(speed, 'SpeedRPM');
   return rpm === undefined
     ? toReport(fan, readingTypes.Percent, numberOf(speed, 'Reading'), `f${index}`)
@@ -198,7 +197,7 @@ function toReport(
 
 /** The path of the one supply that a sensor links to. Empty if the BMC only says that it measures some supply. */
 function supplyEntityOf(entry: Resource): string | undefined {
-  const paths = listOf(entry, 'RelatedItem').map((item) => entryKeyOf(pathOf(item) ?? ''));
+  const paths = objectsIn(entry, 'RelatedItem').map((item) => entryKeyOf(pathOf(item) ?? ''));
   const supplyPaths = paths.filter((path) => path.includes('powersupplies/'));
   const isInSupply = textOf(entry, 'PhysicalContext') === 'PowerSupply';
   // A system fan links to everything that it cools.
@@ -221,7 +220,7 @@ const isInlet = (entry: Resource, quantity: Quantity): boolean =>
 const thresholdsOf = (entry: Resource, quantity: Quantity, factor: number): SensorReport['thresholds'] =>
   Object.fromEntries(
     thresholdNames.flatMap(([label, older, newer]) => {
-      const value = numberOf(objectOf(objectOf(entry, 'Thresholds'), newer), 'Reading') ?? numberOf(entry, older);
+      const value = numberOf(objectIn(objectIn(entry, 'Thresholds'), newer), 'Reading') ?? numberOf(entry, older);
       return value === undefined || !isPossible(quantity, value) ? [] : [[label, value * factor]];
     }),
   );

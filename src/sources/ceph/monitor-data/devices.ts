@@ -4,13 +4,13 @@ import { DAY_MS } from '../../../engine/units.ts';
 import type { Cluster } from '../../../protocols/ceph/manager/cluster.ts';
 import type { DeviceHealth } from '../../../protocols/ceph-monitor/answers/device-health.ts';
 import { decodeDeviceHealth } from '../../../protocols/ceph-monitor/answers/device-health.ts';
-import { type Item, textAt } from '../../../protocols/ceph-monitor/answers/json.ts';
 import type { MonitorClient } from '../../../protocols/ceph-monitor/client.ts';
 import { deviceHealthCommand, remedyForOldKey } from '../../../protocols/ceph-monitor/commands.ts';
 import type { DailyResult } from '../../../protocols/daily-reads.ts';
 import { DailyReads, notReadYet } from '../../../protocols/daily-reads.ts';
 import type { DriveReport, Unread } from '../../../protocols/drive.ts';
 import { isDrive, percentToRatio, possibleAtaWear } from '../../../protocols/drive.ts';
+import { type JsonObject, textIn } from '../../../protocols/json.ts';
 import { KEYRING_REMEDY } from '../facts.ts';
 import type { MonitorData } from './reader.ts';
 
@@ -126,10 +126,10 @@ function listDevices(
 }
 
 /** The metadata has lists such as `sda=ID,sdb=ID`. */
-function decodeUses(daemon: string, host: string | undefined, labels: Item) {
+function decodeUses(daemon: string, host: string | undefined, labels: JsonObject) {
   const byDevice = (key: string) =>
     new Map(
-      [...(textAt(labels, key) ?? '').matchAll(/(?:^|,)([^,=]+)=([^,]+)/g)].map(([, device, value = '']) => [
+      [...(textIn(labels, key) ?? '').matchAll(/(?:^|,)([^,=]+)=([^,]+)/g)].map(([, device, value = '']) => [
         device,
         value,
       ]),

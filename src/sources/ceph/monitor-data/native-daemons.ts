@@ -1,4 +1,4 @@
-import { textAt } from '../../../protocols/ceph-monitor/answers/json.ts';
+import { textIn } from '../../../protocols/json.ts';
 import { type NativeFamily, nativeFamily } from './native-family.ts';
 import type { MonitorData } from './reader.ts';
 
@@ -55,7 +55,7 @@ function* mdsFamilies({ filesystems: fsMap, mdsMetadata }: MonitorData['answers'
     const { host = '', version = '', labels = {} } = mdsMetadata?.get(name) ?? {};
     const id = fileSystems.find((candidate) => candidate.name === fileSystem)?.id ?? -1;
     const identity = { ceph_daemon: `mds.${name}`, fs_id: String(id), hostname: host };
-    const address = textAt(labels, 'addr') ?? '';
+    const address = textIn(labels, 'addr') ?? '';
     return [{ ...identity, public_addr: address, rank: String(rank ?? -1), ceph_version: version }, 1] as const;
   });
   yield nativeFamily('ceph_mds_metadata', 'untyped', 'MDS Metadata', metadata);

@@ -1,5 +1,5 @@
-import { textAt } from '../../../protocols/ceph-monitor/answers/json.ts';
 import type { OsdMapOsd } from '../../../protocols/ceph-monitor/answers/osd-map.ts';
+import { textIn } from '../../../protocols/json.ts';
 import { type NativeFamily, nativeFamily } from './native-family.ts';
 import type { MonitorData } from './reader.ts';
 
@@ -33,14 +33,14 @@ function metadataFamily({ osdMap, osdMetadata, crushMap }: MonitorData['answers'
   const samples = (osdMap?.osds ?? []).map(({ id }) => {
     const { host = '', version = '', labels = {} } = osdMetadata?.get(String(id)) ?? {};
     const osdLabels = {
-      back_iface: textAt(labels, 'back_iface') ?? '',
+      back_iface: textIn(labels, 'back_iface') ?? '',
       ceph_daemon: `osd.${id}`,
-      cluster_addr: hostOf(textAt(labels, 'back_addr')),
+      cluster_addr: hostOf(textIn(labels, 'back_addr')),
       device_class: crushMap?.devices.get(id)?.deviceClass ?? '',
-      front_iface: textAt(labels, 'front_iface') ?? '',
+      front_iface: textIn(labels, 'front_iface') ?? '',
       hostname: host,
-      objectstore: textAt(labels, 'osd_objectstore') ?? '',
-      public_addr: hostOf(textAt(labels, 'front_addr')),
+      objectstore: textIn(labels, 'osd_objectstore') ?? '',
+      public_addr: hostOf(textIn(labels, 'front_addr')),
       ceph_version: version,
     };
     return [osdLabels, 1] as const;

@@ -1,5 +1,5 @@
-import { numberAt } from '../../../protocols/ceph-monitor/answers/json.ts';
 import type { OsdMapPool } from '../../../protocols/ceph-monitor/answers/osd-map.ts';
+import { numberIn } from '../../../protocols/json.ts';
 import { type NativeFamily, nativeFamily } from './native-family.ts';
 import type { MonitorData } from './reader.ts';
 
@@ -46,7 +46,7 @@ function* poolUsage({ capacity, poolActivity, status }: MonitorData['answers']):
     }
     for (const name of dfStatNames) {
       const samples = [...capacity.pools].map(
-        ([id, stats]) => [{ pool_id: String(id) }, numberAt(stats, name)] as const,
+        ([id, stats]) => [{ pool_id: String(id) }, numberIn(stats, name)] as const,
       );
       yield nativeFamily(`ceph_pool_${name}`, counterNames.has(name) ? 'counter' : 'gauge', `DF pool ${name}`, samples);
     }

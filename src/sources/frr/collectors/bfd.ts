@@ -1,7 +1,7 @@
 import { merge } from '../../../engine/merge.ts';
 import { counter, emitKnown, emitValues, gauge } from '../../../engine/metric.ts';
+import { listOf, textIn } from '../../../protocols/json.ts';
 import { showBfdCounters, showBfdPeers } from '../../../protocols/vty/commands.ts';
-import { listOf, textIn } from '../../../protocols/vty/json.ts';
 import { parseBfdCounters, parseBfdSessions } from '../router/bfd.ts';
 import type { FrrCollector } from '../router/client.ts';
 import type { Router } from '../router/router.ts';

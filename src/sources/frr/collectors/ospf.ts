@@ -1,6 +1,7 @@
 import { type Emit, emitKnown, gauge } from '../../../engine/metric.ts';
+import { type JsonObject, textIn } from '../../../protocols/json.ts';
 import { showOspfInterfaces } from '../../../protocols/vty/commands.ts';
-import { countIn, isSet, type JsonObject, readObject, textIn } from '../../../protocols/vty/json.ts';
+import { countIn, isSet, readObject } from '../../../protocols/vty/json.ts';
 import type { FrrCollector } from '../router/client.ts';
 import { readItem } from './read-part.ts';
 

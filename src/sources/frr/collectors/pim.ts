@@ -1,6 +1,7 @@
 import { type Emit, emitKnown, gauge } from '../../../engine/metric.ts';
+import { textIn } from '../../../protocols/json.ts';
 import { showPimNeighbors } from '../../../protocols/vty/commands.ts';
-import { readObject, textIn } from '../../../protocols/vty/json.ts';
+import { readObject } from '../../../protocols/vty/json.ts';
 import type { FrrCollector } from '../router/client.ts';
 import { frrExporterGauge } from './labels.ts';
 import { readItem } from './read-part.ts';

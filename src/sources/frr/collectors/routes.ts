@@ -1,7 +1,8 @@
 import { merge } from '../../../engine/merge.ts';
 import { emitValues, gauge } from '../../../engine/metric.ts';
+import { textIn } from '../../../protocols/json.ts';
 import { type Afi, afis, showAllRouteSummaries, showRouteSummary, showVrfs } from '../../../protocols/vty/commands.ts';
-import { countIn, readList, readObject, textIn } from '../../../protocols/vty/json.ts';
+import { countIn, readList, readObject } from '../../../protocols/vty/json.ts';
 import type { FrrFacts } from '../facts.ts';
 import type { FrrCollector, RouterClient } from '../router/client.ts';
 import { frrExporterGauge } from './labels.ts';

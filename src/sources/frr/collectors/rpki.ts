@@ -1,7 +1,8 @@
 import { codeOf } from '../../../engine/errors.ts';
 import { emitKnown, gauge } from '../../../engine/metric.ts';
+import { objectOf, textIn } from '../../../protocols/json.ts';
 import { type Command, showRpkiCaches, showRpkiConnections } from '../../../protocols/vty/commands.ts';
-import { countIn, objectOf, readList, readObject, textIn } from '../../../protocols/vty/json.ts';
+import { countIn, readList, readObject } from '../../../protocols/vty/json.ts';
 import type { FrrCollector, RouterClient } from '../router/client.ts';
 
 const labelNames = ['router', 'vrf', 'mode', 'host', 'port'] as const;

@@ -1,7 +1,8 @@
 import { SourceError } from '../../../engine/errors.ts';
+import { textIn } from '../../../protocols/json.ts';
 import type { Afi } from '../../../protocols/vty/commands.ts';
 import { ADVERTISED_BYTES_PER_ROUTE, showAdvertisedRoutes } from '../../../protocols/vty/commands.ts';
-import { asnIn, excerpt, readObject, textIn } from '../../../protocols/vty/json.ts';
+import { asnIn, excerpt, readObject } from '../../../protocols/vty/json.ts';
 import type { PeerEntry } from './bgp-view.ts';
 import type { Router } from './router.ts';
 

@@ -1,14 +1,6 @@
 import { SourceError } from '../../../engine/errors.ts';
-import {
-  counterIn,
-  excerpt,
-  isSet,
-  type JsonObject,
-  numberIn,
-  readList,
-  readObject,
-  textIn,
-} from '../../../protocols/vty/json.ts';
+import { type JsonObject, numberIn, textIn } from '../../../protocols/json.ts';
+import { counterIn, excerpt, isSet, readList, readObject } from '../../../protocols/vty/json.ts';
 import { tryParseItem, type UnparsedItem } from './unread.ts';
 
 /** A BFD session (RFC 5880). A session that was never up may have no local address and interface. */

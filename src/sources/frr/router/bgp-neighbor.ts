@@ -1,14 +1,5 @@
-import {
-  counterIn,
-  countIn,
-  isSet,
-  type JsonObject,
-  numberIn,
-  objectIn,
-  objectOf,
-  readObject,
-  textIn,
-} from '../../../protocols/vty/json.ts';
+import { type JsonObject, numberIn, objectIn, objectOf, textIn } from '../../../protocols/json.ts';
+import { counterIn, countIn, isSet, readObject } from '../../../protocols/vty/json.ts';
 
 /** Field prefixes in `messageStats` by message type: RFC 4271 section 4.1, RFC 2918, and FRR's dynamic capability. */
 const messageFields: Readonly<Record<string, string>> = {

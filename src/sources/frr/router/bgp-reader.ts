@@ -1,4 +1,5 @@
 import { codeOf, SourceError } from '../../../engine/errors.ts';
+import { numberIn } from '../../../protocols/json.ts';
 import { Memo } from '../../../protocols/memo.ts';
 import {
   type Afi,
@@ -10,7 +11,7 @@ import {
   showBgpSummaries,
   showBgpSummary,
 } from '../../../protocols/vty/commands.ts';
-import { numberIn, readObject } from '../../../protocols/vty/json.ts';
+import { readObject } from '../../../protocols/vty/json.ts';
 import { countPeers, parseBgpSummary } from './bgp-summary.ts';
 import { type BgpFamily, type BgpView, unicast } from './bgp-view.ts';
 import { NeighborReader, type Neighbors } from './neighbor-reader.ts';

@@ -1,4 +1,5 @@
-import { isSet, listIn, objectIn, readList, readObject, textIn } from '../../../protocols/vty/json.ts';
+import { listIn, objectIn, textIn } from '../../../protocols/json.ts';
+import { isSet, readList, readObject } from '../../../protocols/vty/json.ts';
 
 export interface BgpPath {
   /** Address of the peer, or interface of an unnumbered session; empty for paths that the router itself originates. */

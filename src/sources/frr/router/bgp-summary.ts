@@ -1,16 +1,6 @@
 import { SourceError } from '../../../engine/errors.ts';
-import {
-  asnIn,
-  counterIn,
-  countIn,
-  excerpt,
-  isSet,
-  type JsonObject,
-  numberIn,
-  objectIn,
-  readObject,
-  textIn,
-} from '../../../protocols/vty/json.ts';
+import { type JsonObject, numberIn, objectIn, textIn } from '../../../protocols/json.ts';
+import { asnIn, counterIn, countIn, excerpt, isSet, readObject } from '../../../protocols/vty/json.ts';
 import { tryParseItem, type UnparsedItem } from './unread.ts';
 
 /** RFC 4271 section 8.2.2. */

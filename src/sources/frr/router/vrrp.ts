@@ -1,16 +1,6 @@
 import { SourceError } from '../../../engine/errors.ts';
-import {
-  counterIn,
-  excerpt,
-  isSet,
-  type JsonObject,
-  listIn,
-  numberIn,
-  objectIn,
-  readList,
-  readObject,
-  textIn,
-} from '../../../protocols/vty/json.ts';
+import { type JsonObject, listIn, numberIn, objectIn, textIn } from '../../../protocols/json.ts';
+import { counterIn, excerpt, isSet, readList, readObject } from '../../../protocols/vty/json.ts';
 import { tryParseItem, type UnparsedItem } from './unread.ts';
 
 /** RFC 5798 section 6.4. */

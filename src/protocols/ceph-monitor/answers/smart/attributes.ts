@@ -1,20 +1,20 @@
 import { type Attribute, failsAlways } from '../../../ata-attributes.ts';
-import { type Item, itemAt, itemsAt, numberAt, textAt } from '../json.ts';
+import { type JsonObject, numberIn, objectIn, objectsIn, textIn } from '../../../json.ts';
 
 /** Findings show the name, so it is cut to what smartctl allows. */
 const namePattern = /^[!-~]{1,32}/;
 
-export const decodeAttributes = (sample: Item): readonly Attribute[] =>
-  itemsAt(itemAt(sample, 'ata_smart_attributes'), 'table').map((row) => {
-    const value = numberAt(row, 'value');
+export const decodeAttributes = (sample: JsonObject): readonly Attribute[] =>
+  objectsIn(objectIn(sample, 'ata_smart_attributes'), 'table').map((row) => {
+    const value = numberIn(row, 'value');
     // A raw value can pack several counters, which smartctl prints as `0 (2000 0)` or `0/17`.
-    const [, first] = /^(\d+)[ /]/.exec(textAt(itemAt(row, 'raw'), 'string') ?? '') ?? [];
+    const [, first] = /^(\d+)[ /]/.exec(textIn(objectIn(row, 'raw'), 'string') ?? '') ?? [];
     return {
-      id: numberAt(row, 'id') ?? 0,
-      name: namePattern.exec(textAt(row, 'name') ?? '')?.[0] ?? '',
+      id: numberIn(row, 'id') ?? 0,
+      name: namePattern.exec(textIn(row, 'name') ?? '')?.[0] ?? '',
       value,
-      raw: first === undefined ? numberAt(itemAt(row, 'raw'), 'value') : Number(first),
-      failsNow: textAt(row, 'when_failed') === 'now' && !failsAlways(value, numberAt(row, 'thresh')),
-      isPrefailure: itemAt(row, 'flags')['prefailure'] === true,
+      raw: first === undefined ? numberIn(objectIn(row, 'raw'), 'value') : Number(first),
+      failsNow: textIn(row, 'when_failed') === 'now' && !failsAlways(value, numberIn(row, 'thresh')),
+      isPrefailure: objectIn(row, 'flags')['prefailure'] === true,
     };
   });

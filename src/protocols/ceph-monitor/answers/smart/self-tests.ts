@@ -1,4 +1,4 @@
-import { type Item, itemAt, itemsAt, numberAt } from '../json.ts';
+import { type JsonObject, numberIn, objectIn, objectsIn } from '../../../json.ts';
 
 interface SelfTest {
   readonly type: number;
@@ -13,7 +13,7 @@ const LAST_STANDARD_TYPE = 4;
 const SCSI_LOG_LENGTH = 20;
 
 /** A failure counts until a later test of its type, or an extended one, passes. */
-export function hasFailedSelfTest(sample: Item): boolean {
+export function hasFailedSelfTest(sample: JsonObject): boolean {
   const passedTypes = new Set<number>();
   for (const { hasFailed, hasPassed, type } of listSelfTests(sample)) {
     if (type > LAST_STANDARD_TYPE) continue;
@@ -24,15 +24,15 @@ export function hasFailedSelfTest(sample: Item): boolean {
 }
 
 /** The newest first. The masks remove the bit for a test in the foreground. */
-function* listSelfTests(sample: Item): Generator<SelfTest> {
-  const codeAt = (row: Item, key: string) => numberAt(itemAt(row, key), 'value') ?? -1;
-  const ata = itemAt(sample, 'ata_smart_self_test_log');
-  for (const row of ['extended', 'standard'].flatMap((log) => itemsAt(itemAt(ata, log), 'table')))
+function* listSelfTests(sample: JsonObject): Generator<SelfTest> {
+  const codeAt = (row: JsonObject, key: string) => numberIn(objectIn(row, key), 'value') ?? -1;
+  const ata = objectIn(sample, 'ata_smart_self_test_log');
+  for (const row of ['extended', 'standard'].flatMap((log) => objectsIn(objectIn(ata, log), 'table')))
     yield toSelfTest(codeAt(row, 'type') & 0x7f, codeAt(row, 'status') >> 4, [3, 4, 5, 6, 7, 8]);
-  for (const row of itemsAt(itemAt(sample, 'nvme_self_test_log'), 'table'))
+  for (const row of objectsIn(objectIn(sample, 'nvme_self_test_log'), 'table'))
     yield toSelfTest(codeAt(row, 'self_test_code'), codeAt(row, 'self_test_result'), [5, 6, 7]);
   for (let index = 0; index < SCSI_LOG_LENGTH; index++) {
-    const row = itemAt(sample, `scsi_self_test_${index}`);
+    const row = objectIn(sample, `scsi_self_test_${index}`);
     yield toSelfTest(codeAt(row, 'code') & 3, codeAt(row, 'result'), [3, 4, 5, 6, 7]);
   }
 }
