@@ -97,7 +97,7 @@ const OF_CLUSTER = 'the certificate of the API';
 export const describePinMismatch = (seen: string | undefined, pin: string | undefined, isOfCluster: boolean): string =>
   `${isOfCluster ? OF_CLUSTER : "the server's certificate"} (SHA-256 ${seen}) ${MISMATCH} (${pin})`;
 
-/** Uses the message, because the error codes are a released set of label values. */
+/** Uses the message, because the error code is the same for all TLS errors. */
 export const isPinMismatch = (message: string): boolean => message.includes(MISMATCH);
 
 /** Whether it is the pin of LXD or Incus, through which other sources read too. */

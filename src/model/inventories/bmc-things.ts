@@ -110,7 +110,7 @@ const toThing = (part: Part, member: string | undefined): ListedThing => ({
   slot: (part.formerly ?? part).id,
 });
 
-/** The name keeps the BMC's own id, even if that is shared, so that a release before 0.9 still recognises the thing. */
+/** The name keeps the BMC's own id, even if that is shared, because state files have this name. */
 function namesOf(part: Part): { readonly name: string; readonly formerly: string } {
   const { formerly = part, name } = part;
   const withoutId = name.replace(` (id ${formerly.id})`, '');

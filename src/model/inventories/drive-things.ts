@@ -8,8 +8,7 @@ import { missingThing } from '../things-of-facts.ts';
 import type { KnownThing, ListedThing, Lister } from './things.ts';
 
 /**
- * Stores the details that no source reports once a drive is gone. They are encoded as the name of a parent, because
- * earlier releases reject a state file with unknown fields.
+ * Stores the details that no source reports once a drive is gone. State files have them as the name of a parent.
  */
 export function rememberDrive(drive: Drive | undefined, path?: string): Pick<ListedThing, 'of'> {
   const { bay, component, daemons, serial } = drive ?? {};
