@@ -225,3 +225,19 @@ test('reports a server that does not trust the certificate, and one that is not 
     message: 'the server is "incus", not "lxd": it belongs under "sources: incus:"',
   });
 });
+
+test('the facts contain the limits of instances, also of stopped ones, and the size of each host', async () => {
+  const { facts } = await collectOnce(cluster);
+  const limited = facts['instances']?.instances?.filter(
+    ({ cpuLimit, memoryLimitBytes }) => cpuLimit ?? memoryLimitBytes,
+  );
+  expect(limited?.map(({ cpuLimit, memoryLimitBytes, name }) => [name, cpuLimit, memoryLimitBytes])).toEqual([
+    ['plain', 3, undefined],
+    ['stopped', 2, 2 ** 30],
+    ['vm', 1, 2 ** 30],
+  ]);
+  expect([facts['m1']?.host, facts['m2']?.host]).toMatchObject([
+    { cpus: 8, memoryTotalBytes: 16_000, memoryUsedBytes: 10_000 },
+    { cpus: 4, memoryTotalBytes: 8000, memoryUsedBytes: 1000 },
+  ]);
+});
