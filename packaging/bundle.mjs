@@ -29,7 +29,7 @@ const { outputFiles } = await build({
   format: 'esm',
   platform: 'node',
   // The oldest Node that src/main.ts accepts.
-  target: 'node24',
+  target: 'node26.15',
   // Most of zod is unused.
   external: Object.keys(dependencies).filter((name) => name !== 'zod'),
   sourcemap: true,

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // No static imports and no new syntax: an old Node version must still be able to print the message below.
-// The compose.yaml of 0.8 and older starts this package with Node 24, until `configure` has replaced it.
-if (Number.parseInt(process.versions.node, 10) >= 24) {
+const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
+if (major > 26 || (major === 26 && minor >= 15)) {
   // Node exits with this code if the event loop is empty before the command has ended.
   process.exitCode = 1;
   // Each small buffer keeps its whole pool alive, and Node has pools of 64 kB (nodejs/node#63597).
@@ -13,7 +13,7 @@ if (Number.parseInt(process.versions.node, 10) >= 24) {
     .then((code) => process.exit(code));
 } else {
   process.stderr.write(
-    `rackwatch: Node ${process.versions.node} is too old: install 26 or newer (https://nodejs.org, or NodeSource for Debian and Ubuntu)\n`,
+    `rackwatch: Node ${process.versions.node} is too old: install 26.15 or newer (https://nodejs.org, or NodeSource for Debian and Ubuntu)\n`,
   );
   process.exit(1);
 }

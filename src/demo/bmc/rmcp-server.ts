@@ -1,11 +1,4 @@
-import {
-  createCipheriv,
-  createDecipheriv,
-  createHmac,
-  createSecretKey,
-  type KeyObject,
-  randomBytes,
-} from 'node:crypto';
+import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto';
 import { sumOf } from '../sum.ts';
 import type { RunCommand } from './commands.ts';
 
@@ -52,10 +45,9 @@ interface ServerSession {
   lastUseMs: number;
 }
 
-/** With buffers as keys, a response takes three times as long on Node 24. */
 interface SessionKeys {
-  readonly signing: KeyObject;
-  readonly cipher: KeyObject;
+  readonly signing: Buffer;
+  readonly cipher: Buffer;
 }
 
 /** Hash function and length of the truncated authentication code, by authentication algorithm. */
@@ -181,8 +173,8 @@ export class RmcpServer {
     const loginKey = bmcKey === undefined ? password : padKey(bmcKey);
     const sessionKey = digest(session, loginKey, consoleRandom, bmcRandom, roleAndName);
     session.keys = {
-      signing: createSecretKey(digest(session, sessionKey, Buffer.alloc(20, 1))),
-      cipher: createSecretKey(digest(session, sessionKey, Buffer.alloc(20, 2)).subarray(0, 16)),
+      signing: digest(session, sessionKey, Buffer.alloc(20, 1)),
+      cipher: digest(session, sessionKey, Buffer.alloc(20, 2)).subarray(0, 16),
     };
     const code = digest(session, sessionKey, consoleRandom, le32(id), guid).subarray(0, hashOf(session).codeBytes);
     return Buffer.concat([Buffer.from([tag, 0, 0, 0]), le32(consoleId), code]);
@@ -228,7 +220,7 @@ export class RmcpServer {
 
 const hashOf = ({ algorithm }: ServerSession) => hashes[algorithm] as { name: string; codeBytes: number };
 
-function digest(session: ServerSession, key: Buffer | KeyObject, ...chunks: Buffer[]): Buffer {
+function digest(session: ServerSession, key: Buffer, ...chunks: Buffer[]): Buffer {
   return createHmac(hashOf(session).name, key).update(Buffer.concat(chunks)).digest();
 }
 
@@ -248,7 +240,7 @@ function buildResponse(request: Buffer, data: readonly number[]): Buffer {
   return Buffer.from([...header, checksum(header), ...body, checksum(body)]);
 }
 
-function decrypt(key: KeyObject, payload: Buffer): Buffer {
+function decrypt(key: Buffer, payload: Buffer): Buffer {
   const cipher = createDecipheriv('aes-128-cbc', key, payload.subarray(0, 16)).setAutoPadding(false);
   const plain = cipher.update(payload.subarray(16));
   return plain.subarray(0, plain.length - 1 - (plain.at(-1) as number));

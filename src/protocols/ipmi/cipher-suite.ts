@@ -1,4 +1,4 @@
-import { createHmac, type KeyObject } from 'node:crypto';
+import { createHmac } from 'node:crypto';
 
 /** Algorithm numbers as sent in the Open Session Request (IPMI 2.0 §13.28). */
 export interface CipherSuite {
@@ -41,10 +41,10 @@ export const rakp4Length = ({ authentication }: CipherSuite): number =>
 export const authCodeLength = ({ integrity }: CipherSuite): number =>
   (integrityAlgorithms[integrity] as HashAlgorithm).authCodeBytes;
 
-export const authCode = (suite: CipherSuite, key: KeyObject, bytes: Uint8Array): Buffer =>
+export const authCode = (suite: CipherSuite, key: Uint8Array, bytes: Uint8Array): Buffer =>
   hmac(integrityAlgorithms[suite.integrity] as HashAlgorithm, key, [bytes]).subarray(0, authCodeLength(suite));
 
-function hmac({ name }: HashAlgorithm, key: Uint8Array | KeyObject, chunks: readonly Uint8Array[]): Buffer {
+function hmac({ name }: HashAlgorithm, key: Uint8Array, chunks: readonly Uint8Array[]): Buffer {
   const digest = createHmac(name, key);
   for (const chunk of chunks) digest.update(chunk);
   return digest.digest();

@@ -1,4 +1,3 @@
-import { createSecretKey, type KeyObject } from 'node:crypto';
 import { authenticationHmac, type CipherSuite, rakp4Length } from './cipher-suite.ts';
 
 /**
@@ -146,10 +145,10 @@ export const rakp4Code = ({ suite, consoleRandom, bmcSessionId, bmcGuid }: RakpC
  * Derives the packet keys from the SIK (§13.32): K1 and K2 are the HMACs of 20 bytes of 01h and of 02h. K1
  * authenticates packets, and the first 16 bytes of K2 encrypt them.
  */
-export function packetKeys(suite: CipherSuite, sik: Buffer): { k1: KeyObject; aes: KeyObject } {
+export function packetKeys(suite: CipherSuite, sik: Buffer): { k1: Buffer; aes: Buffer } {
   const k1 = authenticationHmac(suite, sik, Buffer.alloc(20, 0x01));
   const k2 = authenticationHmac(suite, sik, Buffer.alloc(20, 0x02));
-  return { k1: createSecretKey(k1), aes: createSecretKey(k2.subarray(0, 16)) };
+  return { k1, aes: k2.subarray(0, 16) };
 }
 
 function encodeSessionId(id: number): Buffer {

@@ -1,13 +1,12 @@
-import { createCipheriv, createDecipheriv, type KeyObject, randomBytes, timingSafeEqual } from 'node:crypto';
+import { createCipheriv, createDecipheriv, randomBytes, timingSafeEqual } from 'node:crypto';
 import { authCode, authCodeLength, type CipherSuite } from './cipher-suite.ts';
 import { encodeRmcp, encodeSessionHeader, payloadTypes, type RmcpPlusPacket } from './rmcp.ts';
 
 /** Keys and algorithms of a session. The key `k1` authenticates packets, and the key `aes` encrypts them. */
 export interface PacketKeys {
   readonly suite: CipherSuite;
-  // With a Buffer as the key, Node 24 throws and catches two errors in each operation.
-  readonly k1: KeyObject;
-  readonly aes: KeyObject;
+  readonly k1: Buffer;
+  readonly aes: Buffer;
 }
 
 const ENCRYPTED_AND_AUTHENTICATED = 0xc0;
@@ -61,7 +60,7 @@ export function decryptPacket({ aes }: PacketKeys, { encrypted, payload }: RmcpP
 }
 
 /** The padding is 01 02 03 …, followed by its length (not PKCS #7). The IV precedes the data (§13.29). */
-function encrypt(key: KeyObject, iv: Buffer, message: Uint8Array): Buffer {
+function encrypt(key: Buffer, iv: Buffer, message: Uint8Array): Buffer {
   const padLength = -(message.length + 1) & (AES_BLOCK_BYTES - 1);
   const plaintext = Buffer.alloc(message.length + padLength + 1);
   plaintext.set(message);

@@ -1,4 +1,3 @@
-import { createSecretKey } from 'node:crypto';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createBoard } from '../../../../../src/demo/bmc/board.ts';
@@ -52,8 +51,8 @@ test('every record of a random repository is decoded or counted as undecodable',
 test('random packets are not authentic, and decrypting them does not throw', async () => {
   const keys = {
     suite: cipherSuites[3],
-    k1: createSecretKey(Buffer.alloc(20, 1)),
-    aes: createSecretKey(Buffer.alloc(16, 2)),
+    k1: Buffer.alloc(20, 1),
+    aes: Buffer.alloc(16, 2),
   };
   await fc.assert(
     fc.property(bytes(96), bytes(40), fc.constantFrom(0x00, 0x40, 0x80, 0xc0), (payload, trailer, flags) => {
