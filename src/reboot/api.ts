@@ -66,13 +66,6 @@ export function createApi(host: Host, client: string) {
     send,
     getOnce,
 
-    /**
-     * Never use `PATCH /1.0`: if a member does not answer, Incus 6.0.4 undoes it by deleting all keys that the request
-     * lacks, also the addresses of the server. The client sends all keys, and keeps their secrets out of arguments.
-     */
-    setServerKey: (key: string, value: string) =>
-      value ? call('config', 'set', `${key}=${value}`) : call('config', 'unset', key),
-
     get: <T>(path: string, schema: z.ZodType<T>) =>
       retry(host, SHORT_MS, () =>
         getOnce(path, schema).catch((error: unknown) => {

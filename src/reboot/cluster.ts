@@ -4,7 +4,6 @@ import { NotYet } from './attempts.ts';
 import type { Evacuation } from './steps.ts';
 
 const serverSchema = z.object({
-  config: z.record(z.string(), z.unknown()).nullish(),
   environment: z.object({
     certificate_fingerprint: z.string(),
     server_clustered: z.boolean(),

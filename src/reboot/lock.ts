@@ -2,16 +2,12 @@ import { randomUUID } from 'node:crypto';
 import * as z from 'zod';
 import type { Api } from './api.ts';
 import { asFailure, Failure, parseJson, retry, SHORT_MS } from './attempts.ts';
-import { listProfiles, readServer } from './cluster.ts';
+import { listProfiles } from './cluster.ts';
 import type { Host } from './host.ts';
 
 /** The lock is a profile, because the creation of a name is atomic. An update with an ETag is not. */
 export const LOCK_PROFILE = 'rackwatch-reboot';
 const OWNER_KEY = 'user.rackwatch.owner';
-/** The server key that the shell script of 0.4.0 uses as its lock. */
-export const SCRIPT_KEY = 'user.rackwatch.lock';
-/** Marks a value of that key as a mere copy of the profile. */
-const COPY_SUFFIX = `,profile=${LOCK_PROFILE}`;
 
 const ownerSchema = z.object({
   id: z.uuid(),
@@ -45,7 +41,6 @@ export class Lock {
 
   /** Returns the owner that has ended without releasing the lock. @throws if another run may be active */
   async findAbandoned(): Promise<Owner | undefined> {
-    await this.#refuseScript();
     const owner = await this.#readOwner(LOCK_PROFILE);
     if (owner) this.#requireEnded(owner);
     return owner;
@@ -65,7 +60,6 @@ export class Lock {
   /** Called before each change. It also notices if the client was switched to another cluster. */
   async verify(): Promise<void> {
     if ((await this.holder()) !== 'self') throw new Failure('this run no longer holds the lock');
-    if ((await this.#refuseScript()) !== this.#copy) await this.#setScriptKey(this.#copy);
   }
 
   async holder(): Promise<'self' | 'other' | 'nobody'> {
@@ -75,14 +69,9 @@ export class Lock {
   }
 
   async release(): Promise<void> {
-    if ((await this.#readScriptKey()) === this.#copy) await this.#setScriptKey('');
     await retry(this.#host, SHORT_MS, async () => {
       if ((await this.holder()) === 'self') await this.#delete(LOCK_PROFILE);
     });
-  }
-
-  get #copy(): string {
-    return this.#self.label + COPY_SUFFIX;
   }
 
   /**
@@ -129,21 +118,5 @@ export class Lock {
   async #readOwner(name: string): Promise<Owner | undefined> {
     const profile = (await listProfiles(this.#api)).find((candidate) => candidate.name === name);
     return profile && parseJson(ownerSchema, profile.config?.[OWNER_KEY] ?? '', `the profile ${name}`);
-  }
-
-  async #readScriptKey(): Promise<string> {
-    return String((await readServer(this.#api)).config?.[SCRIPT_KEY] ?? '');
-  }
-
-  async #refuseScript(): Promise<string> {
-    const value = await this.#readScriptKey();
-    if (value === '' || value.endsWith(COPY_SUFFIX)) return value;
-    throw new Failure(
-      `another reboot holds the lock: ${value}. If it has ended, run: ${this.#client} config unset ${SCRIPT_KEY}`,
-    );
-  }
-
-  #setScriptKey(value: string): Promise<string> {
-    return retry(this.#host, SHORT_MS, () => this.#api.setServerKey(SCRIPT_KEY, value));
   }
 }

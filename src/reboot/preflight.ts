@@ -1,6 +1,5 @@
 import { fileURLToPath } from 'node:url';
 import * as z from 'zod';
-import type { IdentityResponse } from '../http/responses/preflight.ts';
 import { asFailure, describeExit, Failure, NotYet, parseJson, retry } from './attempts.ts';
 import { readServer } from './cluster.ts';
 import type { Run } from './run.ts';
@@ -25,21 +24,19 @@ const answerSchema = z.object({
   moves: z.array(z.unknown()),
   stops: z.array(z.string()),
   units: z.array(z.object({ thing: z.string(), works: z.boolean() })),
-  unrequestedStops: z.array(z.string()).default([]),
-  identity: z
-    .object({
-      isSimulated: z.boolean(),
-      server: optionalText,
-      macAddresses: z.array(z.string()).optional(),
-      certificate: optionalText,
-      cephFsid: optionalText,
-      osds: z.array(z.object({ id: z.number(), host: optionalText, address: optionalText })),
-    })
-    .optional(),
+  unrequestedStops: z.array(z.string()),
+  identity: z.object({
+    isSimulated: z.boolean(),
+    server: optionalText,
+    macAddresses: z.array(z.string()).optional(),
+    certificate: optionalText,
+    cephFsid: optionalText,
+    osds: z.array(z.object({ id: z.number(), host: optionalText, address: optionalText })),
+  }),
 });
 
 type Answer = z.infer<typeof answerSchema>;
-export type Yes = Answer & { readonly identity: IdentityResponse };
+export type Yes = Answer;
 
 /** The last attempt of `preflight` can begin just before its `--wait` is over, and take five minutes. */
 const LAST_ATTEMPT_MS = 330_000;
@@ -83,10 +80,9 @@ export async function chooseClient(caller: Caller & Pick<Run, 'output'>): Promis
     const answer = await askAboutAny(caller);
     refuseDemo(answer);
     const { identity } = answer;
-    if (identity?.server) return identity.server === 'incus' ? 'incus' : 'lxc';
-    const isOlderRelease = !identity || identity.certificate !== undefined;
+    if (identity.server) return identity.server === 'incus' ? 'incus' : 'lxc';
     // The earlier run can have stopped rackwatch.
-    if (isOlderRelease || (options.resume && !host.isInstalled('incus'))) return 'lxc';
+    if (options.resume && !host.isInstalled('incus')) return 'lxc';
     const cause = `the client is unknown without --client: ${describeReasons(answer)}`;
     if (cause !== printed && !options['dry-run']) output.info(`waiting because ${cause}`);
     printed = cause;
@@ -97,20 +93,20 @@ export async function chooseClient(caller: Caller & Pick<Run, 'output'>): Promis
 /** The list of instances shows a crash like a requested stop. rackwatch follows the events. Empty if it is silent. */
 export async function listUnrequestedStops(run: Run, member: string): Promise<readonly string[]> {
   const answer = await callPreflight(run, member).catch(asFailure);
-  const isKnown = !(answer instanceof Failure) && run.certificates.has(answer.identity?.certificate ?? '');
+  const isKnown = !(answer instanceof Failure) && run.certificates.has(answer.identity.certificate ?? '');
   return isKnown ? answer.unrequestedStops : [];
 }
 
 function refuseDemo({ identity }: Answer): void {
-  if (identity?.isSimulated) throw new Failure('the answer is from the demo, whose cluster is simulated. See --url');
+  if (identity.isSimulated) throw new Failure('the answer is from the demo, whose cluster is simulated. See --url');
 }
 
 /** @throws if the answer is about another cluster, or is a yes that does not prove its cluster */
 async function verifyCluster({ api, certificates, client }: Run, { answer, identity }: Answer): Promise<void> {
-  const watched = identity?.certificate;
+  const watched = identity.certificate;
   // Only a yes rests on new data, so another answer can still have the certificate from before a renewal.
   if (answer !== 'yes' && (watched === undefined || certificates.has(watched))) return;
-  if (!watched) throw new Failure('rackwatch does not report which cluster it watches. Upgrade and restart it');
+  if (!watched) throw new Failure('rackwatch does not report which cluster it watches');
   const own = (await readServer(api)).environment.certificate_fingerprint;
   certificates.add(own);
   if (watched === own) return;
@@ -120,7 +116,7 @@ async function verifyCluster({ api, certificates, client }: Run, { answer, ident
 
 /** Waits for any answer, also a no, that is about the cluster of the client. */
 export async function requireSameCluster(run: Run, member: string): Promise<void> {
-  await waitFor(run, { member, limitMs: run.options.waitMs }, ({ identity }) => identity?.certificate !== undefined);
+  await waitFor(run, { member, limitMs: run.options.waitMs }, ({ identity }) => identity.certificate !== undefined);
 }
 
 interface Question {
@@ -146,14 +142,13 @@ async function waitFor(run: Run, { expected = [], limitMs, member }: Question, a
     const answer = await callPreflight(run, member, sliceMs, expected);
     refuseDemo(answer);
     await verifyCluster(run, answer);
-    const { identity, reasons } = answer;
-    if (identity && accepts(answer)) return { ...answer, identity };
+    if (accepts(answer)) return answer;
     const elapsedMs = run.host.monotonic() - startMs;
     if (elapsedMs >= limitMs) {
       printNotes(run, answer);
       throw new Failure(describeReasons(answer));
     }
-    const causes = reasons.map(({ text }) => text).join('; ');
+    const causes = answer.reasons.map(({ text }) => text).join('; ');
     if (causes !== printed) run.output.info(`${member}: waiting because ${causes}`);
     printed = causes;
     // The slices grow, because with `--config` each call logs in to all systems again. A yes ends a slice at once.

@@ -5,7 +5,7 @@ import { listProfiles } from './cluster.ts';
 import type { Host } from './host.ts';
 import { progressSchema } from './steps.ts';
 
-/** A profile, because the configuration of the server must not be written while a member is down. */
+/** A profile, because a failed `PATCH /1.0` makes Incus 6.0.4 delete the other keys of the server's configuration. */
 const RECORD_PROFILE = 'rackwatch-reboot-record';
 const RECORD_KEY = 'user.rackwatch.reboot';
 

@@ -3,7 +3,7 @@ import { readWatchedCeph } from './ceph.ts';
 import { listMembers, readServer, readStatus } from './cluster.ts';
 import { checkServer, refuseOwnHost, waitUntilSafe } from './guards.ts';
 import { requireRunning, reviewInstances } from './instances.ts';
-import { LOCK_PROFILE, SCRIPT_KEY } from './lock.ts';
+import { LOCK_PROFILE } from './lock.ts';
 import { finishMember, resumeMember } from './member.ts';
 import { memberName } from './options.ts';
 import { printYes, requireSameCluster, waitForRecovery } from './preflight.ts';
@@ -87,7 +87,7 @@ async function openIfDue(run: Run, member: string): Promise<Server | undefined> 
 }
 
 async function rehearse(run: Run, members: readonly string[]): Promise<void> {
-  run.output.info(`would lock the cluster with the profile ${LOCK_PROFILE} and the key ${SCRIPT_KEY}`);
+  run.output.info(`would lock the cluster with the profile ${LOCK_PROFILE}`);
   const refused: string[] = [];
   for (const member of members) {
     const failure = await rehearseMember(run, member).catch(asFailure);

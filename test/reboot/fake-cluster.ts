@@ -106,7 +106,7 @@ export class FakeCluster {
     if (program === 'getent') return failed('', 2);
     if (program === 'ceph') return this.#ceph(args[1]);
     if (program === 'rackwatch') return this.#preflight(args);
-    if (args[0] === 'config') return this.#setKey(args[2] ?? '');
+    if (args[0] === 'config') throw new Error('the configuration of the server must not be written');
     const url = new URL(args.at(-1) ?? '', 'https://lxd');
     const body = JSON.parse((args[3] === '-d' && args[4]) || '{}') as Body;
     const target = url.searchParams.get('target') ?? /members\/(\w+)/.exec(url.pathname)?.[1];
@@ -206,13 +206,6 @@ export class FakeCluster {
     return this.#operate('Starting instance', () => undefined);
   }
 
-  #setKey(assignment: string): Exit {
-    const [key = '', value] = assignment.split(/=(.*)/);
-    if (value) this.config[key] = value;
-    else delete this.config[key];
-    return ok();
-  }
-
   #changeProfile(name: string, config: Config | undefined): Exit {
     if (!this.profiles.has(name)) return apiError('Profile not found');
     if (config) this.profiles.set(name, config);
@@ -288,7 +281,7 @@ export class FakeCluster {
     const units = [...this.#unitsOf(this.member(member)), { thing: `instance.db.eu.stopped-${member}`, works: false }];
     const missing = units.filter(({ thing, works }) => !works && after('--expect').split(',').includes(thing));
     const result = {
-      ...{ member, units, conditions: [], notes: [], moves: [], stops: [] },
+      ...{ member, units, conditions: [], notes: [], moves: [], stops: [], unrequestedStops: [] },
       answer: missing.length > 0 ? 'no' : 'yes',
       reasons: missing.map(({ thing }) => ({ text: `${thing} is not back` })),
       identity: {

@@ -193,12 +193,17 @@ describe('the client', () => {
     ['--all', 'incus', 'incus'],
     ['--dry-run a', 'incus', 'incus'],
     ['--all', 'lxd', 'lxc'],
-    ['--all', undefined, 'lxc'],
     ['--client lxc a', 'incus', 'lxc'],
   ])('of %s for the server %s is %s', async (args, server, client) => {
     cluster.identity = { server };
     const { calls, status } = await reboot(cluster, args);
     expect([status, listClients(calls)]).toEqual([0, [client]]);
+  });
+
+  test('is not guessed if rackwatch does not name the server', async () => {
+    cluster.identity = { server: undefined };
+    const { calls, status } = await reboot(cluster, '--all');
+    expect([status, listClients(calls)]).toEqual([1, []]);
   });
 
   test('is not guessed while rackwatch is silent', async () => {

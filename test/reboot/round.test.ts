@@ -124,7 +124,9 @@ describe('identity', () => {
   describe.each([
     ['another cluster than lxc would change', { identity: { certificate: 'b'.repeat(64) } }],
     ['from the demo', { identity: { isSimulated: true } }],
-    ['Upgrade and restart it', { answer: { identity: undefined } }],
+    ['does not report which cluster it watches', { identity: { certificate: undefined } }],
+    ['the output of rackwatch preflight', { answer: { identity: undefined } }],
+    ['the output of rackwatch preflight', { answer: { unrequestedStops: undefined } }],
   ])('"%s"', (reason, fields) => {
     test('prevents even the lock', async () => {
       expect(await reboot(cluster, 'a', on(/./, set(fields)))).toMatchObject({

@@ -42,7 +42,8 @@ describe.each(releasesWith('reboot.jsonl'))('rackwatch-reboot of %s', (release) 
       const option = record.progress?.boot?.uptime ? ' --reboot power-cycle' : '';
       const powerCycle = on(/^power-cycle$/, () => cluster.reboot(cluster.member('a')));
       const { output, status } = await reboot(cluster, `a --resume --if-needed${option}`, powerCycle);
-      expect([status, cluster.violations, cluster.left], output).toEqual([0, [], []]);
+      // Up to 0.9.0, a run also copied its lock to a server key, which the upgrade steps remove.
+      expect([status, cluster.violations, cluster.left], output).toEqual([0, [], Object.keys(state.config)]);
       expect(cluster.member('a')).toMatchObject({ boots: 1, status: 'Online' });
       expect(cluster.instances).toEqual(new FakeCluster().instances);
     });

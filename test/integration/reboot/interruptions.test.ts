@@ -112,24 +112,6 @@ test.each([
   expect([(await reboot(cluster, 'b')).status, cluster.violations]).toEqual([status, []]);
 });
 
-test.each([
-  [/./, []],
-  [/boot_id/, []],
-  [/"action":"evacuate"/, ['evacuate a']],
-  [/ reboot$/, ['evacuate a', 'reboot a']],
-])('respects the lock of the script of 0.4.0 if it appears at %s', async (call, changes) => {
-  const cluster = new FakeCluster();
-  const lock = { 'user.rackwatch.lock': 'bob@laptop' };
-  const { output } = await reboot(
-    cluster,
-    '--no-ceph a',
-    on(call, () => void Object.assign(cluster.config, lock)),
-  );
-  expect(output).toContain('another reboot holds the lock: bob@laptop');
-  expect(cluster).toMatchObject({ changes, config: lock });
-  expect([...cluster.profiles.keys()]).toEqual(changes.length > 0 ? ['rackwatch-reboot-record'] : []);
-});
-
 test('a run whose lock was deleted makes no further change', async () => {
   const cluster = new FakeCluster();
   const { output } = await reboot(

@@ -170,7 +170,7 @@ export function testRounds(lab: Lab): void {
       });
       killed.signal('SIGKILL');
       await expectExit(killed, 'SIGKILL');
-      expect(await client('config', 'get', 'user.rackwatch.lock')).toContain(`pid=${killed.pid}`);
+      expect(await client('profile', 'get', 'rackwatch-reboot', 'user.rackwatch.owner')).toContain(`pid=${killed.pid}`);
       expect(await expectExit(reboot('m2'), 1)).toContain(`pid=${killed.pid}`);
       await expectExit(reboot('--resume', '--reboot', 'false', '--boot-id', 'ssh "$1" cat'), 1);
       await expectExit(reboot('--resume'), 0);
