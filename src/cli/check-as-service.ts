@@ -10,17 +10,10 @@ const SERVICE_USER = 'rackwatch';
 /** Root checks the files of the service with its variables and rights. Any other check has those of the caller. */
 export function checkAsService(file: string, host: Host = systemHost) {
   if (!host.isRoot || !isServiceConfig(file, host) || !hasServiceUnit(host)) return checkConfigFiles(file);
-  // Relative paths are first looked up in the working directory, which is the root for the service.
-  const folder = process.cwd();
-  process.chdir(host.root);
-  try {
-    return checkInRoot(host.serviceConfig, host);
-  } finally {
-    process.chdir(folder);
-  }
+  return checkServiceConfig(host.serviceConfig, host);
 }
 
-function checkInRoot(file: string, host: Host) {
+function checkServiceConfig(file: string, host: Host) {
   const read = (path: string) => tryReadText(join(host.root, path)).text ?? '';
   for (const [name, value] of parseVariables(read('etc/default/rackwatch'))) process.env[name] ??= value;
   const { config, problems, warnings } = checkConfigFiles(file);
@@ -50,7 +43,7 @@ export function parseVariables(text: string): ReadonlyMap<string, string> {
 }
 
 const settingsOfAccess =
-  /^\s*((User|Group)=(?!rackwatch$)|SupplementaryGroups=|WorkingDirectory=|\w+Credential\w*=|Environment=|EnvironmentFile=(?!-\/etc\/default\/rackwatch$))/m;
+  /^\s*((User|Group)=(?!rackwatch$)|SupplementaryGroups=|\w+Credential\w*=|Environment=|EnvironmentFile=(?!-\/etc\/default\/rackwatch$))/m;
 
 /** Whether the operator gives the service other rights, files or variables than the shipped unit. */
 export const hasChangedUnit = (host: Host): boolean =>

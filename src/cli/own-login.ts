@@ -6,7 +6,7 @@ import type { Secret } from '../protocols/secret.ts';
 /** The user with which the commands and the generated Prometheus log in to rackwatch. */
 export const OWN_USER = 'rackwatch';
 
-/** The place is fixed, because earlier releases would reject a new key in either configuration after a rollback. */
+/** The place is fixed, because the exporter toolkit's format has no key for a password file. */
 export const passwordFileOf = (webConfigFile: string): string => join(dirname(webConfigFile), 'secrets/web.password');
 
 /** The password of `OWN_USER`. Undefined if it was not saved, as with a web configuration that `init` did not write. */

@@ -6,9 +6,22 @@ import type { PreflightResponse } from '../http/responses/preflight.ts';
 import type { CliOptions } from './options.ts';
 import { listRunning, requireRunning } from './preflight-running.ts';
 import { renderPreflight } from './preflight-text.ts';
-import { openRackwatchApi } from './running-rackwatch.ts';
+import { openRackwatchApi, requireFields } from './running-rackwatch.ts';
 
 const exitCodes = { yes: 0, no: 1, unknown: 3 } as const;
+
+/** The fields of a complete answer. */
+const fields = [
+  'answer',
+  'reasons',
+  'conditions',
+  'notes',
+  'moves',
+  'stops',
+  'units',
+  'unrequestedStops',
+  'identity',
+] as const;
 
 const RETRY_MS = 5000;
 /** A yes waits for the next collection of Ceph's manager, and then for all targets. */
@@ -80,12 +93,8 @@ function connectToRackwatch(address: string | undefined, member: string): Client
   const api = openRackwatchApi(address);
   const path = `/api/preflight?member=${encodeURIComponent(member)}`;
   return {
-    async ask() {
-      const response = (await api.get(path, AbortSignal.timeout(REQUEST_TIMEOUT_MS))) as PreflightResponse;
-      // An older rackwatch lacks these lists.
-      const { conditions = [], notes = [], units = [] } = response;
-      return { ...response, conditions, notes, units };
-    },
+    ask: async () =>
+      requireFields<PreflightResponse>(await api.get(path, AbortSignal.timeout(REQUEST_TIMEOUT_MS)), fields),
     close: () => api.close(),
   };
 }

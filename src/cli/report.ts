@@ -25,7 +25,7 @@ export async function report({ config, json = false, url }: CliOptions, week?: s
     process.stdout.write(json ? `${JSON.stringify(answer, null, 2)}\n` : renderReport(answer));
     return 0;
   } catch (error) {
-    throw new Error('the report needs a running rackwatch 0.5 or later; start it, or name it with --url', {
+    throw new Error('the report needs a running rackwatch; start it, or name it with --url', {
       cause: error,
     });
   } finally {

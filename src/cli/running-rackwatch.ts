@@ -50,6 +50,12 @@ export function openRackwatchApi(url?: string, config?: string): Pick<JsonApi, '
   return { get: (path, signal) => api.get(path, signal).catch(explain), close: () => api.close() };
 }
 
+/** A missing field must not be read as an empty one, which could turn the answer into a wrong "yes" or "ok". */
+export function requireFields<T>(answer: unknown, fields: readonly (keyof T)[]): T {
+  if (fields.every((field) => (answer as T | null)?.[field] !== undefined)) return answer as T;
+  throw new Error('the answer is from another program or an older release: restart rackwatch after an upgrade');
+}
+
 const baseOf = (url: string) => (URL.canParse(url) ? new URL(url).href.replace(/\/+$/, '') : undefined);
 
 const describeFault = (file: string, fault: string): string =>
@@ -61,7 +67,7 @@ function readServerKeys(file: string | undefined): z.output<typeof serverKeys> &
   const { fault, text } = tryReadText(file);
   if (fault !== undefined) return { fault: describeFault(file, fault) };
   try {
-    return serverKeys.parse(resolvePaths(parseYaml(text, file).value ?? {}, dirname(file)).value);
+    return serverKeys.parse(resolvePaths(parseYaml(text, file).value ?? {}, dirname(file)));
   } catch {
     return { fault: `${file} is not valid: run rackwatch check` };
   }

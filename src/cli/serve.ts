@@ -33,13 +33,11 @@ const DRAIN_MS = 4000;
 
 export async function serve({ config: file = '', listen, source: sourceNames = [] }: CliOptions): Promise<number> {
   const pick = (config: Config) => pickSourcesAndStateFile(config, sourceNames, file);
-  const warnings: string[] = [];
-  const config = pick(loadConfig(file, sources, insights, (line) => warnings.push(line)));
+  const config = pick(loadConfig(file, sources, insights));
   const logDestination = new LogDestination();
   const log = createLogger(config.log.level, logDestination);
   const errorHandler = new UncaughtErrorHandler();
   errorHandler.install(log);
-  for (const line of warnings) log.warn(line);
   const processErrors = () => ({ uncaughtErrors: errorHandler.count, droppedLines: logDestination.dropped });
   await disk.startThread();
   process.on('exit', endIfDiskHangs);

@@ -24,9 +24,8 @@ export function renderStatus(status: Status, nowMs: number): string {
   const work = status.plannedWork?.map((one) => `${plainText(one.name)} until ${formatEnd(one)}`) ?? [];
   if (work.length > 0) notes.push(`Planned work: ${enumerate(work)}`);
   if (status.delivery?.alertmanager === 'unknown') notes.push('Notifications are not verified: see rackwatch doctor');
-  // A running rackwatch before 0.6.0 has no groups.
-  const { acceptedOutages = [] } = status;
-  const groups = [...(status.groups ?? status.incidents), ...acceptedOutages];
+  const { acceptedOutages } = status;
+  const groups = [...status.groups, ...acceptedOutages];
   const prefix = status.state === 'ok' && acceptedOutages.length > 0 ? '' : `${stateWord(status)}: `;
   const only = status.servers.length === 1 ? status.servers[0] : undefined;
   const sections = [
@@ -79,7 +78,7 @@ function rowsOfIncident(incident: Status['incidents'][number], nowMs: number): r
   ];
 }
 
-function namesForAccept({ cause, causes = [cause] }: Status['incidents'][number]): readonly string[] {
+function namesForAccept({ causes }: Status['incidents'][number]): readonly string[] {
   const names = causes.slice(0, MAX_NAMES).map(({ check, thing }) => `${shellWord(check)} ${shellWord(thing)}`);
   return causes.length > MAX_NAMES ? [...names, `and ${causes.length - MAX_NAMES} more`] : names;
 }

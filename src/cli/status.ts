@@ -1,10 +1,13 @@
 import { describeError } from '../engine/errors.ts';
 import type { CliOptions } from './options.ts';
-import { openRackwatchApi } from './running-rackwatch.ts';
+import { openRackwatchApi, requireFields } from './running-rackwatch.ts';
 import { renderStatus, type Status } from './status-text.ts';
 
 /** 2 stands for a wrong command line. */
 const exitCodes = { ok: 0, broken: 1, unknown: 3, degraded: 4 } as const;
+
+/** The fields of a complete answer. */
+const fields = ['state', 'incidents', 'groups', 'acceptedOutages', 'layers', 'parts', 'servers'] as const;
 
 const TIMEOUT_MS = 30_000;
 
@@ -23,10 +26,9 @@ export async function status({ config, json = false, url }: CliOptions): Promise
 async function ask(url: string | undefined, config: string | undefined): Promise<Status> {
   const api = openRackwatchApi(url, config);
   try {
-    const answer = (await api.get('/api/verdict', AbortSignal.timeout(TIMEOUT_MS))) as Partial<Status> | null;
-    if (!answer?.incidents || !answer.servers || !Object.hasOwn(exitCodes, answer.state ?? ''))
-      throw new Error('the answer is from another program or an older release');
-    return answer as Status;
+    const answer = requireFields<Status>(await api.get('/api/verdict', AbortSignal.timeout(TIMEOUT_MS)), fields);
+    if (!Object.hasOwn(exitCodes, answer.state)) throw new Error('the answer is from another program');
+    return answer;
   } finally {
     await api.close();
   }

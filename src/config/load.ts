@@ -10,32 +10,22 @@ import { tryReadText } from './configured-file.ts';
 import { resolvePaths } from './file-paths.ts';
 import { fingerprintOf } from './fingerprint.ts';
 import { inspectFiles, inspectHosts } from './inspect.ts';
-import { migrateKeys } from './old-keys.ts';
 import { ConfigError, formatProblems, type Problem, readYaml, validate } from './problems.ts';
 import { type Config, configSchema } from './schema.ts';
 import { expandShortForms } from './short-forms.ts';
 
-/** Reads and validates a configuration file. @param warn called for each warning. @throws ConfigError */
-export function loadConfig(
-  file: string,
-  sources: readonly AnySource[],
-  insights: readonly AnyInsight[] = [],
-  warn: (line: string) => void = () => undefined,
-): Config {
-  const { config, warnings, yaml } = readConfigFile(file, sources, insights);
-  for (const line of formatProblems(yaml, warnings)) warn(line);
-  return config;
-}
+/** Reads and validates a configuration file. @throws ConfigError */
+export const loadConfig = (file: string, sources: readonly AnySource[], insights: readonly AnyInsight[] = []): Config =>
+  readConfigFile(file, sources, insights).config;
 
 function readConfigFile(file: string, sources: readonly AnySource[], insights: readonly AnyInsight[]) {
   const { fault, text } = tryReadText(file);
   if (fault !== undefined) throw new ConfigError([`${file} ${fault}`]);
   const yaml = readYaml(text, file);
-  const migrated = migrateKeys(yaml.value);
   const schema = configSchema(sources, insights);
-  const { value, warnings } = resolvePaths(expandShortForms(schema, migrated.value), dirname(file));
+  const value = resolvePaths(expandShortForms(schema, yaml.value), dirname(file));
   const config = validate(schema, yaml, value);
-  return { config, value, warnings: [...migrated.warnings, ...warnings], yaml };
+  return { config, value, yaml };
 }
 
 /** Like `loadConfig`, but also checks the referenced files, environment variables and hosts. @throws ConfigError */
@@ -45,7 +35,7 @@ export function checkConfig(
   insights: readonly AnyInsight[],
   nowMs = Date.now(),
 ) {
-  const { config, value, warnings: keyWarnings, yaml } = readConfigFile(file, sources, insights);
+  const { config, value, yaml } = readConfigFile(file, sources, insights);
   const { problems: fileProblems, warnings } = inspectFiles(value, nowMs);
   const problems = [...fileProblems, ...inspectHosts(value)];
   // Omit the error from opening a source if a problem with one of its keys is already reported.
@@ -55,7 +45,7 @@ export function checkConfig(
   return {
     config,
     problems: formatProblems(yaml, [...problems, ...sourceProblems]),
-    warnings: formatProblems(yaml, [...keyWarnings, ...warnings]),
+    warnings: formatProblems(yaml, warnings),
   };
 }
 

@@ -41,7 +41,7 @@ export function readYaml(text: string, file: string): YamlFile {
   return yaml;
 }
 
-/** @param value validated instead of `yaml.value`, such as after a migration. @throws ConfigError with every problem */
+/** @param value validated instead of `yaml.value`, such as one with resolved paths. @throws ConfigError with every problem */
 export function validate<S extends z.ZodType>(schema: S, yaml: YamlFile, value = yaml.value): z.output<S> {
   // A compiled parser would run once, and keep 1 MB.
   const parsed = schema.safeParse(value ?? {}, { error: describeIssue, jitless: true });

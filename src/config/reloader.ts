@@ -55,7 +55,7 @@ export class Reloader {
     const { configFile, insights, log, pick = (config) => config, sources } = this.#options;
     try {
       if (!configFile) throw new Error('there is no configuration file to reload');
-      const retiring = this.#apply(pick(loadConfig(configFile, sources, insights, (line) => log.warn(line))));
+      const retiring = this.#apply(pick(loadConfig(configFile, sources, insights)));
       Object.assign(this.state, { successful: true, lastSuccessAt: this.#clock.now() });
       log.info('configuration reloaded');
       await retiring;

@@ -89,9 +89,9 @@ test('a reason is printed with what would end it', async () => {
   expect(output).toContain('  already: osd.1 of b is down\n    to end this: start osd.1\n');
 });
 
-test('the answer of an older rackwatch is printed', async () => {
-  answers = [{ member: 'a', answer: 'yes', reasons: [], moves: [], stops: [] } as unknown as Preflight];
-  expect([await run(), output]).toEqual([0, 'yes: a can be rebooted\n']);
+test.each(Object.keys(lists))('a yes without %s, as from an older rackwatch, is unknown', async (field) => {
+  answers = [{ ...yes, [field]: undefined }];
+  expect([await run(), output]).toEqual([3, expect.stringContaining('restart rackwatch after an upgrade')]);
 });
 
 const withUnits = (units: Readonly<Record<string, boolean>>): Preflight => ({

@@ -20,9 +20,10 @@ const incident = (name: string, more: object = {}) => ({
     sinceMs: NOW_MS - 300_000,
     effects: ['a', 'b'],
   },
-  ...{ cause: { check: 'MemberOffline', thing: `server.${name}` }, ...more },
+  ...{ cause: { check: 'MemberOffline', thing: `server.${name}` } },
+  ...{ causes: [{ check: 'MemberOffline', thing: `server.${name}` }], ...more },
 });
-const statusOf = (more: object) =>
+const statusOf = (more: { readonly incidents?: unknown; readonly [field: string]: unknown }) =>
   ({
     state: 'ok',
     isMaintenance: false,
@@ -30,6 +31,8 @@ const statusOf = (more: object) =>
     layers: [],
     parts: [],
     incidents: [],
+    groups: more.incidents ?? [],
+    acceptedOutages: [],
     servers: [],
     ...more,
   }) as unknown as Status;
@@ -119,3 +122,14 @@ test('the state is unknown if another program answers', async () => {
   expect([code, stderr]).toEqual([3, expect.stringMatching(/^rackwatch does not answer: the answer is from another/)]);
   expect(JSON.parse((await runCommand('status', '--json', '--url', url)).stdout).state).toBe('unknown');
 });
+
+test.each(['groups', 'acceptedOutages', 'layers'])(
+  'an OK without %s, as from an older rackwatch, is unknown',
+  async (field) => {
+    const port = await serve(statusOf({ [field]: undefined }));
+    expect(await runCommand('status', '--url', `http://127.0.0.1:${port}`)).toMatchObject({
+      code: 3,
+      stderr: expect.stringContaining('restart rackwatch after an upgrade'),
+    });
+  },
+);

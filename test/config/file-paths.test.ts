@@ -1,9 +1,11 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { expect, test } from 'vitest';
-import { loadConfig } from '../../src/config/load.ts';
+import { expect, onTestFinished, test } from 'vitest';
+import { resolvePaths } from '../../src/config/file-paths.ts';
+import { checkConfig, loadConfig } from '../../src/config/load.ts';
 import { sources } from '../../src/sources/index.ts';
-import { temporaryFile } from '../support/temporary.ts';
+import { oneSource } from '../cli/program.ts';
+import { temporaryFile, temporaryFolder } from '../support/temporary.ts';
 
 function load(config: object) {
   const file = temporaryFile('rackwatch.yaml');
@@ -38,4 +40,69 @@ test('an address without tcp: is not taken for a relative path', () => {
 test('the sockets of a router behind SSH need an absolute path', () => {
   const ssh = { address: 'r1', user: 'u', key_file: '/key', host_keys: ['ssh-ed25519 AAAA'], sockets: 'run' };
   expect(() => load({ frr: { routers: [{ name: 'r1', ssh }] } })).toThrow('not an absolute path');
+});
+
+interface JsonSchema {
+  readonly type?: string;
+  readonly description?: string;
+  readonly properties?: Readonly<Record<string, JsonSchema>>;
+  readonly additionalProperties?: JsonSchema | false;
+  readonly items?: JsonSchema;
+  readonly anyOf?: readonly JsonSchema[];
+}
+
+/** The keys whose name or description says that their value is a path. The oracle is the published JSON schema. */
+function listPathKeys(
+  schema: JsonSchema,
+  keys: readonly string[] = [],
+  description = schema.description ?? '',
+): string[] {
+  if (schema.type === 'string') {
+    const isPath =
+      /(_file|keyring|sockets?|\.conf)$/.test(keys.join('.')) || /\(PEM\)|^Control socket/.test(description);
+    return isPath ? [keys.join('.')] : [];
+  }
+  const children = Object.entries(schema.properties ?? {});
+  if (schema.items) children.push(['0', schema.items]);
+  if (schema.additionalProperties) children.push(['any', schema.additionalProperties]);
+  return [
+    ...children.flatMap(([key, child]) => listPathKeys(child, [...keys, key])),
+    ...(schema.anyOf ?? []).flatMap((choice) => listPathKeys(choice, keys, choice.description ?? description)),
+  ];
+}
+
+/** Changes to a folder that has files of the same names as the installation under test. */
+function enterOtherInstallation(): void {
+  const before = process.cwd();
+  onTestFinished(() => process.chdir(before));
+  process.chdir(temporaryFolder());
+  writeFileSync('file', 'of another installation');
+}
+
+test('every path on this host is relative to the configuration file, whatever the working directory contains', () => {
+  enterOtherInstallation();
+  const schema = JSON.parse(readFileSync(new URL('../../src/config/rackwatch.schema.json', import.meta.url), 'utf8'));
+  const pathKeys = listPathKeys(schema);
+  expect(pathKeys.length).toBeGreaterThan(100);
+  const isResolved = (key: string) => {
+    const config = key
+      .split('.')
+      .reduceRight<unknown>((value, step) => (step === '0' ? [value] : { [step]: value }), 'file');
+    return JSON.stringify(resolvePaths(config, '/office')).includes('"/office/file"');
+  };
+  // These are paths on a router or in an instance.
+  expect(pathKeys.filter((key) => !isResolved(key))).toEqual([
+    'sources.frr.routers.0.ssh.sockets',
+    'sources.haproxy.socket',
+    'sources.haproxy.master_socket',
+  ]);
+});
+
+test('a missing file is reported, and not replaced by one in the working directory', () => {
+  enterOtherInstallation();
+  const file = temporaryFile('rackwatch.yaml');
+  writeFileSync(file, `notify: [{ webhook: { url_file: file } }]\n${oneSource}`);
+  expect(checkConfig(file, sources, []).problems).toEqual([
+    expect.stringContaining(`${join(dirname(file), 'file')} does not exist`),
+  ]);
 });

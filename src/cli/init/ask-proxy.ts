@@ -50,7 +50,7 @@ const readVariable = (env: NodeJS.ProcessEnv, name: string): string =>
   env[name]?.trim() || env[name.toUpperCase()]?.trim() || '';
 
 const listAllReceivers = ({ added = [], folder, old }: Situation): readonly Receiver[] =>
-  listReceivers(old?.notify.length ? old.notify : notifyConfig.parse(resolvePaths(added, folder).value));
+  listReceivers(old?.notify.length ? old.notify : notifyConfig.parse(resolvePaths(added, folder)));
 
 function wouldUseProxy(receiver: Receiver, exceptions: readonly string[]): boolean {
   try {

@@ -1,7 +1,6 @@
 import { accessSync, constants, existsSync, mkdirSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { tryReadText } from '../../config/configured-file.ts';
-import { migrateKeys } from '../../config/old-keys.ts';
 import { readYaml, validate } from '../../config/problems.ts';
 import { configSchema } from '../../config/schema.ts';
 import { expandShortForms } from '../../config/short-forms.ts';
@@ -17,8 +16,7 @@ import type { Discovery } from './render.ts';
 export function checkConfigText(file: string, text: string): void {
   const yaml = readYaml(text, file);
   const schema = configSchema(sources, insights);
-  // The file may use the keys of earlier releases.
-  validate(schema, yaml, expandShortForms(schema, migrateKeys(yaml.value).value));
+  validate(schema, yaml, expandShortForms(schema, yaml.value));
 }
 
 /** Keeps the line endings and the byte order mark of an existing file. @throws ConfigError if the text is not valid */

@@ -23,7 +23,7 @@ export function listPins(document: Document, folder: string): readonly Pin[] {
   visit(document, {
     Map(_key, mapping) {
       if (!pinKeys.some((key) => mapping.has(key))) return;
-      const access = resolvePaths(mapping.toJS(document), folder).value as Access;
+      const access = resolvePaths(mapping.toJS(document), folder) as Access;
       if (!access.endpoints && !mapping.has('instance')) return;
       pins.push({
         mapping,

@@ -11,9 +11,8 @@ export interface PreflightResponse {
   readonly moves: readonly { readonly instance: string; readonly to: readonly string[] }[];
   readonly stops: readonly string[];
   readonly units: readonly { readonly thing: string; readonly works: boolean }[];
-  /** This and `identity` are absent if rackwatch is an older release. */
-  readonly unrequestedStops?: readonly string[];
-  readonly identity?: IdentityResponse;
+  readonly unrequestedStops: readonly string[];
+  readonly identity: IdentityResponse;
 }
 
 export interface IdentityResponse {

@@ -18,7 +18,7 @@ export interface VerdictResponse {
   /** The incidents as the cards show them, with one entry for the same fault of several things. */
   readonly groups: readonly IncidentResponse[];
   /** Grouped like `groups`. They are in neither list above, and don't affect `state`. */
-  readonly acceptedOutages?: readonly IncidentResponse[];
+  readonly acceptedOutages: readonly IncidentResponse[];
   /** Those in force, whether or not their faults are active. */
   readonly acceptances?:
     | readonly {

@@ -24,18 +24,10 @@ function isRemote(address: string): boolean {
   }
 }
 
-/** Merges `tcp:HOST:PORT` and `tcp://HOST:PORT` instead of rejecting the duplicate, as earlier releases allowed it. */
-const uniqueServers = (list: string[]): string[] =>
-  list.filter((address, index) => list.map(serverOf).indexOf(serverOf(address)) === index);
-
 const remotes = (help: string) =>
   z
     .array(remote)
-    .refine(
-      (list) => new Set(list.map((address) => address.replace(/^\w+:/, ''))).size === list.length,
-      'a server is listed twice',
-    )
-    .overwrite(uniqueServers)
+    .refine((list) => new Set(list.map(serverOf)).size === list.length, 'a server is listed twice')
     .default([])
     .describe(help);
 

@@ -111,9 +111,9 @@ test('keeps existing entries and adds new ones', async () => {
   expect(readFileSync(file, 'utf8')).toBe('sources: [\n');
 });
 
-test('extends a configuration with keys of an earlier release', async () => {
+test('extends a configuration that only has another source', async () => {
   const routers = 'routers: [{ name: r1, lxd: { project: infra, instance: r1 } }]';
-  const file = configFile(`sources:\n  frr: { lxd: { socket: /run/lxd/unix.socket }, ${routers} }\n`);
+  const file = configFile(`sources:\n  frr: { lxd: { endpoints: ["unix:///run/lxd/unix.socket"] }, ${routers} }\n`);
   expect((await runInit({ ...access, config: file })).output).toContain(`Added to ${file}: lxd, ovn, probes.\n`);
 });
 

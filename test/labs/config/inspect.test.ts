@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { chmodSync, mkdtempSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
@@ -242,7 +242,7 @@ describeLab('key tools', () => {
     }
   });
 
-  test('relative paths start at the configuration file; a file in the working directory takes precedence, and is reported', () => {
+  test('relative paths start at the configuration file, whatever the working directory contains', () => {
     const lxdBeside =
       'sources:\n  lxd:\n    endpoints: ["https://h:8443"]\n    certificate: own.crt\n    key_file: own.key\n';
     const other = mkdtempSync(join(tmpdir(), 'rackwatch-'));
@@ -253,12 +253,8 @@ describeLab('key tools', () => {
       const config = loadConfig(at('rackwatch.yaml'), sources, insights);
       expect(config.sources['lxd']).toMatchObject({ certificate: at('own.crt'), key_file: at('own.key') });
       expect(check(`${lxdBeside}expectations: { state_file: state.json }\n`).problems).toEqual([]);
-      writeFileSync('own.key', readFileSync(at('own.key')), { mode: 0o600 });
-      const twice = `rackwatch.yaml:5:15: sources.lxd.key_file: own.key exists twice: using ${join(realpathSync(other), 'own.key')}, not own.key`;
-      expect(check(lxdBeside)).toEqual({ problems: [], warnings: [twice] });
-      const warnings: string[] = [];
-      loadConfig(at('rackwatch.yaml'), sources, insights, (line) => warnings.push(line));
-      expect(warnings).toEqual([expect.stringContaining('own.key exists twice')]);
+      writeFileSync('own.key', 'not a key');
+      expect(check(lxdBeside)).toEqual({ problems: [], warnings: [] });
     } finally {
       process.chdir(before);
     }

@@ -9,9 +9,9 @@ test.each(['tcp:10.0.0.1:6642', 'tcp://10.0.0.1:6642', 'tcp:[fd00::1]:6642', 'tc
   (address) => expect(ovnConfig.parse({ southbound: [address] }).southbound).toEqual([address]),
 );
 
-test('a server that is listed with and without slashes counts once', () => {
+test('rejects a server that is listed with and without slashes', () => {
   const southbound = ['tcp:10.0.0.1:6642', 'tcp://10.0.0.1:6642', 'tcp://10.0.0.2:6642'];
-  expect(ovnConfig.parse({ southbound }).southbound).toEqual(['tcp:10.0.0.1:6642', 'tcp://10.0.0.2:6642']);
+  expect(() => ovnConfig.parse({ southbound })).toThrow('a server is listed twice');
 });
 
 test('rejects a repeated address', () => {

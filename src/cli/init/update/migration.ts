@@ -35,14 +35,9 @@ export function findMovedSocket({ discovery: { access }, lookups, settings }: Up
     .filter(
       (url) => url.startsWith('unix://') && url !== access.endpoint && !lookups.exists(url.slice('unix://'.length)),
     );
-  const changes: Change[] = [];
-  for (const setting of settings) {
-    if (missingSockets.includes(setting.value)) changes.push({ setting, to: access.endpoint });
-    // Release 0.1.0 had `socket: PATH`.
-    else if (missingSockets.includes(`unix://${setting.value}`))
-      changes.push({ setting, to: access.endpoint.slice('unix://'.length) });
-  }
-  return changes;
+  return settings
+    .filter(({ value }) => missingSockets.includes(value))
+    .map((setting) => ({ setting, to: access.endpoint }));
 }
 
 /** A bridge without `dns.domain` uses `lxd` or `incus` as its domain, so a migration changes its gateway's name. */
