@@ -123,6 +123,7 @@ const layers: Readonly<Record<string, readonly string[] | 'all earlier'>> = {
   reboot: [
     'engine/clock.ts',
     'engine/plain-text.ts',
+    'engine/units.ts',
     'model/things.ts',
     'protocols/lxd/migration.ts',
     'http/responses/preflight.ts',

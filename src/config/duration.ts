@@ -1,14 +1,15 @@
 import * as z from 'zod';
+import { durationMsOf, durationPattern } from '../engine/units.ts';
 
-const msPerUnit = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 } as const;
-const invalidMessage = 'not a duration: use a whole number and a unit, such as 500ms, 30s, 5m or 1h';
+const invalidMessage = 'not a duration: use a number and a unit, such as 500ms, 30s, 5m or 1h30m';
 
-/** A duration such as `500ms`, `30s`, `5m` or `1h`, converted to milliseconds. */
-export const duration = () =>
+/** A duration as it is written. YAML reads `0`, the only duration without a unit, as a number. */
+export const durationText = z.preprocess(
+  (value) => (value === 0 ? '0' : value),
   z
     .string({ error: ({ input }) => (input === undefined ? undefined : invalidMessage) })
-    .regex(/^\d+(ms|s|m|h|d)$/, invalidMessage)
-    .transform((text) => {
-      const unit = text.replace(/^\d+/, '') as keyof typeof msPerUnit;
-      return Number.parseInt(text, 10) * msPerUnit[unit];
-    });
+    .regex(durationPattern, invalidMessage),
+);
+
+/** A duration in whole milliseconds, as timers need them. */
+export const duration = () => durationText.transform((text) => Math.ceil(durationMsOf(text)));

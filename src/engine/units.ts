@@ -14,14 +14,37 @@ export const gibibytes = (bytes: number): string => `${(bytes / 2 ** 30).toFixed
 /** `IPv4` for `ipv4`. */
 export const familyTitle = (family: string): string => family.replaceAll('ipv', 'IPv');
 
-const unitMs = { ms: 1, s: 1000, m: MINUTE_MS, h: HOUR_MS, d: DAY_MS, w: 7 * DAY_MS, y: 365 * DAY_MS };
+const unitMs = {
+  ns: 1e-6,
+  us: 1e-3,
+  µs: 1e-3,
+  ms: 1,
+  s: 1000,
+  m: MINUTE_MS,
+  h: HOUR_MS,
+  d: DAY_MS,
+  w: WEEK_MS,
+  y: 365 * DAY_MS,
+};
 
-/** Converts a duration of Prometheus, such as `1h30m`. */
-export const durationMsOf = (duration: string): number =>
-  [...duration.matchAll(/(\d+)([a-z]+)/g)].reduce(
-    (sum, [, count, unit]) => sum + Number(count) * unitMs[unit as keyof typeof unitMs],
-    0,
-  );
+/**
+ * A duration of Prometheus, such as `1h30m` or `0`. It may also have fractions, the small units of Go, and any order.
+ * `M` is no unit, because it could mean months.
+ */
+export const durationPattern = /^(0|(\d+(\.\d+)?([nuµm]s|[smhdwySHDW]))+)$/;
+
+/** Milliseconds, which can have a fraction. Undefined if the text is not a duration. */
+export function parseDuration(text: string): number | undefined {
+  if (!durationPattern.test(text)) return undefined;
+  let ms = 0;
+  for (const [, count, unit] of text.toLowerCase().matchAll(/([\d.]+)([a-zµ]+)/g))
+    ms += Number(count) * unitMs[unit as keyof typeof unitMs];
+  // Otherwise, 1.1h would be 3960000.0000000005.
+  return Number(ms.toFixed(6));
+}
+
+/** For a duration that has been validated. An empty text is 0. */
+export const durationMsOf = (duration: string): number => parseDuration(duration) ?? 0;
 
 /** The reverse of `durationMsOf`, rounded up to seconds: `2m30s`. */
 export function prometheusDuration(ms: number): string {

@@ -3,9 +3,11 @@ import type { ServerOptions } from 'node:https';
 import { dirname, resolve } from 'node:path';
 import * as z from 'zod';
 import { tryReadText } from '../config/configured-file.ts';
+import { durationText } from '../config/duration.ts';
 import { inspectFiles } from '../config/inspect.ts';
 import { ConfigError, formatProblems, parseConfig, readYaml, validate } from '../config/problems.ts';
 import { describeError } from '../engine/errors.ts';
+import { durationMsOf } from '../engine/units.ts';
 import { readText } from '../protocols/text-file.ts';
 import { isTlsEnabled, type TlsConfig, tlsOptions, tlsSchema } from './web-tls.ts';
 
@@ -44,34 +46,15 @@ const bcryptHash = z
 
 const costOf = (hash: string): number => Number(hash.slice(4, 6));
 
-/** A Go duration, such as `1m30s`. */
-const goDuration = z
-  .union([z.literal(0).transform(() => '0s'), z.string()])
-  .refine((text) => /^(\d+(\.\d+)?(ns|us|µs|ms|s|m|h))+$|^0$/.test(text), 'not a duration: 1s, 500ms, 0')
-  .transform((text) =>
-    [...text.matchAll(/([\d.]+)([a-zµ]+)/g)].reduce(
-      (ms, [, number, unit = '']) => ms + Number(number) * (unitMs[unit] ?? Number.NaN),
-      0,
-    ),
-  );
-
-const unitMs: Readonly<Record<string, number>> = {
-  ns: 1e-6,
-  us: 1e-3,
-  µs: 1e-3,
-  ms: 1,
-  s: 1000,
-  m: 60_000,
-  h: 3_600_000,
-};
-
 /** Sections can be null, because YAML parses an empty section (or one with only comments) as null. */
 const webSchema = z.strictObject({
   tls_server_config: tlsSchema.nullish(),
   // http2 is accepted but has no effect: the server only supports HTTP/1.1.
   http_server_config: z.strictObject({ http2: z.boolean().default(true), headers: headersSchema.nullish() }).nullish(),
   basic_auth_users: z.record(z.string(), bcryptHash).nullable().default({}),
-  rate_limit: z.strictObject({ interval: goDuration.default(0), burst: z.int().min(0).default(0) }).nullish(),
+  rate_limit: z
+    .strictObject({ interval: durationText.transform(durationMsOf).default(0), burst: z.int().min(0).default(0) })
+    .nullish(),
 });
 
 export interface WebConfig {

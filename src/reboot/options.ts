@@ -1,4 +1,5 @@
 import { parseArgs } from 'node:util';
+import { parseDuration } from '../engine/units.ts';
 import type { Host } from './host.ts';
 
 export const usage = `usage: rackwatch-reboot [OPTION...] MEMBER...
@@ -19,7 +20,7 @@ Evacuates, reboots and restores each member, if \`rackwatch preflight\` allows i
   --needs-reboot COMMAND  shell command that exits with 0 if the member "$1" needs a reboot, and with 1
                           if not; by default, it looks for /var/run/reboot-required or a newer kernel.
                           Implies --if-needed
-  --wait DURATION         timeout for each step, such as 90s, 30m or 2h; 30m by default
+  --wait DURATION         timeout for each step, such as 90s, 30m or 1h30m; 30m by default
   --no-ceph               do not set the Ceph noout flag
   --url URL               URL of the running rackwatch
   --config FILE           use this configuration to read the cluster directly, without a running rackwatch
@@ -66,8 +67,8 @@ export function parseOptions(args: readonly string[], host: Host) {
     throw new Error('the name of a member only has letters, digits, ".", "_" and "-"');
   if (values.all && positionals.length > 0) throw new Error('use either --all or names');
   if (!values.all && !values.resume && positionals.length === 0) throw new Error('name the members, or use --all');
-  const waitMs = parseDuration(values.wait);
-  if (waitMs === undefined) throw new Error(`--wait ${values.wait}: not a duration such as 90s, 30m or 2h`);
+  const waitMs = parseLimit(values.wait);
+  if (waitMs === undefined) throw new Error(`--wait ${values.wait}: not a duration such as 90s, 30m or 1h30m`);
   const sources = tokens.flatMap((token) =>
     token.kind === 'option' && (token.name === 'url' || token.name === 'config') ? [token.rawName, token.value] : [],
   );
@@ -82,16 +83,12 @@ export function parseOptions(args: readonly string[], host: Host) {
   };
 }
 
-const msPerUnit = { s: 1000, m: 60_000, h: 3_600_000 } as const;
-
-const parseDuration = (value: string): number | undefined =>
-  /^[1-9]\d*[smh]$/.test(value)
-    ? Number.parseInt(value, 10) * msPerUnit[value.at(-1) as keyof typeof msPerUnit]
-    : undefined;
+/** Whole milliseconds. Undefined for 0, which would leave no time for any step. */
+const parseLimit = (value: string): number | undefined => Math.ceil(parseDuration(value) ?? 0) || undefined;
 
 /** A time of day means its nearest occurrence, so that a run that starts too late does not get another day. */
 function parseUntil(value: string, nowMs: number): number {
-  const durationMs = parseDuration(value);
+  const durationMs = parseLimit(value);
   if (durationMs !== undefined) return durationMs;
   const [, hours, minutes] = /^([01]?\d|2[0-3]):([0-5]\d)$/.exec(value) ?? [];
   if (hours === undefined) throw new Error(`--until ${value}: not a time such as 05:30, or a duration such as 2h`);

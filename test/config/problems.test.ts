@@ -33,12 +33,12 @@ const invalidConfigs: readonly [name: string, yaml: string, message: string][] =
   [
     'bad duration',
     'scrape_timeout: 10\n',
-    'f.yaml:1:17: scrape_timeout: not a duration: use a whole number and a unit, such as 500ms, 30s, 5m or 1h',
+    'f.yaml:1:17: scrape_timeout: not a duration: use a number and a unit, such as 500ms, 30s, 5m or 1h30m',
   ],
   [
     'duration without unit',
     'scrape_timeout: "10"\n',
-    'f.yaml:1:17: scrape_timeout: not a duration: use a whole number and a unit, such as 500ms, 30s, 5m or 1h',
+    'f.yaml:1:17: scrape_timeout: not a duration: use a number and a unit, such as 500ms, 30s, 5m or 1h30m',
   ],
   [
     'wrong scheme',
@@ -101,7 +101,7 @@ const invalidConfigs: readonly [name: string, yaml: string, message: string][] =
   [
     'a number as a duration, with a source',
     lxd(`${endpoints}    stale_after: 180\n`),
-    'f.yaml:6:18: sources.lxd.stale_after: not a duration: use a whole number and a unit, such as 500ms, 30s, 5m or 1h',
+    'f.yaml:6:18: sources.lxd.stale_after: not a duration: use a number and a unit, such as 500ms, 30s, 5m or 1h30m',
   ],
   [
     'values that would disappear before the next read',

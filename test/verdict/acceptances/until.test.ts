@@ -22,7 +22,7 @@ test.each([
   expect([end.untilMs, formatEnd(end)]).toEqual([Date.parse(time), shown]);
 });
 
-test.each(['', '8', '1M', '-1h', '1.5h', '25:00', '2027-02-30', '2027-04-01 07:61', '99999999999d'])(
+test.each(['', '8', '1M', '-1h', '1,5h', '25:00', '2027-02-30', '2027-04-01 07:61', '99999999999d'])(
   'refuses %j',
   (text) => {
     expect(() => parseEnd(text, '--until', nowMs)).toThrow('or a duration such as 8h');

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { DAY_MS, durationMsOf, MINUTE_MS } from '../../../engine/units.ts';
+import { DAY_MS, MINUTE_MS, parseDuration } from '../../../engine/units.ts';
 import { parseClock } from '../../../usage/format.ts';
 import type { Acceptance } from './acceptance.ts';
 
@@ -9,6 +9,9 @@ export type End = Pick<Acceptance, 'untilMs' | 'endsWithFault'>;
 
 /** A fault that never ends must not be forgotten. */
 export const MAX_DAYS_UNTIL_END = 30;
+
+/** Dates have years of four digits. */
+const LAST_DATE_MS = Date.UTC(9999, 11, 31);
 
 const END_OF_DAY = '23:59:59';
 
@@ -29,16 +32,17 @@ export function formatEnd({ endsWithFault, untilMs }: End): string {
 export function parseEnd(until: string, name: string, nowMs = Date.now()): End {
   const text = until.trim();
   if (/^end$/i.test(text)) return { untilMs: nowMs + MAX_DAYS_UNTIL_END * DAY_MS, endsWithFault: true };
-  const untilMs = parseDuration(text, nowMs) ?? parseClock(text, nowMs) ?? parseDate(text);
+  const untilMs = parseRelative(text, nowMs) ?? parseClock(text, nowMs) ?? parseDate(text);
   if (untilMs === undefined)
     throw new Error(`${name} ${until}: not a date such as 2027-01-31, a time such as 07:00, or a duration such as 8h`);
   if (untilMs <= nowMs) throw new Error(`${name} ${until}: this date is in the past`);
   return { untilMs };
 }
 
-/** `M` could mean months. */
-const parseDuration = (text: string, nowMs: number): number | undefined =>
-  /^(\d{1,4}[smhdwSHDW]){1,5}$/.test(text) ? nowMs + durationMsOf(text.toLowerCase()) : undefined;
+function parseRelative(text: string, nowMs: number): number | undefined {
+  const ms = parseDuration(text);
+  return ms !== undefined && nowMs + ms <= LAST_DATE_MS ? nowMs + Math.ceil(ms) : undefined;
+}
 
 function parseDate(text: string): number | undefined {
   const [, day, time = END_OF_DAY] = /^(\S{10})(?:[T ](\d\d:\d\d(?::[\d.]+)?(?:Z|[+-]\d\d:?\d\d)?))?$/.exec(text) ?? [];
