@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { tryReadText } from '../config/configured-file.ts';
 import { describeError } from '../engine/errors.ts';
+import { readSystemFile } from '../protocols/text-file.ts';
 import { checkConfigFiles } from './check-files.ts';
 import { type Host, hasServiceUnit, isServiceConfig, systemHost } from './host.ts';
 import { listOverrides } from './units.ts';
@@ -14,7 +14,7 @@ export function checkAsService(file: string, host: Host = systemHost) {
 }
 
 function checkServiceConfig(file: string, host: Host) {
-  const read = (path: string) => tryReadText(join(host.root, path)).text ?? '';
+  const read = (path: string) => readSystemFile(join(host.root, path));
   for (const [name, value] of parseVariables(read('etc/default/rackwatch'))) process.env[name] ??= value;
   const { config, problems, warnings } = checkConfigFiles(file);
   const result = { config, problems: [...problems], warnings: [...warnings] };
@@ -47,7 +47,7 @@ const settingsOfAccess =
 
 /** Whether the operator gives the service other rights, files or variables than the shipped unit. */
 export const hasChangedUnit = (host: Host): boolean =>
-  listOverrides(host, 'rackwatch').some((file) => settingsOfAccess.test(tryReadText(file).text ?? ''));
+  listOverrides(host, 'rackwatch').some((file) => settingsOfAccess.test(readSystemFile(file)));
 
 function listProblems(file: string): readonly string[] {
   try {

@@ -1,10 +1,11 @@
+import { styleText } from 'node:util';
+
 interface ColouredLine {
   readonly colour: 'green' | 'red' | 'bold';
   readonly text: string;
 }
 export type Line = string | ColouredLine;
 
-const ansi = { green: '\u001b[32m', red: '\u001b[31m', bold: '\u001b[1m' } as const;
 export const red = (text: string): ColouredLine => ({ colour: 'red', text });
 
 /** Colour is used on terminals unless NO_COLOR is set and not empty (https://no-color.org). */
@@ -16,7 +17,7 @@ export const shouldUseColour = (
 export function renderSections(sections: readonly (readonly Line[])[], hasColour: boolean): string {
   const render = (line: Line): string => {
     const text = printable(typeof line === 'string' ? line : line.text);
-    return hasColour && typeof line !== 'string' ? `${ansi[line.colour]}${text}\u001b[0m` : text;
+    return hasColour && typeof line !== 'string' ? styleText(line.colour, text, { validateStream: false }) : text;
   };
   const texts = sections.filter((lines) => lines.length > 0).map((lines) => lines.map(render).join('\n'));
   return `${texts.join('\n\n')}\n`;

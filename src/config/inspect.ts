@@ -11,7 +11,6 @@ import { faultOfCertificates, faultOfKey, faultOfPair, splitCertificates } from 
 import { checkWorldReadable, describeFileError, tryReadText } from './configured-file.ts';
 import { type FileKind, fileKindOf } from './file-paths.ts';
 import type { Problem } from './problems.ts';
-import { hasInvalidUtf8, invalidUtf8Message } from './secret.ts';
 
 export interface Inspection {
   readonly problems: readonly Problem[];
@@ -30,7 +29,6 @@ export function inspectFiles(value: unknown, nowMs: number, folder = '.'): Inspe
       if (typeof text !== 'string') continue;
       if (fileKindOf(key)) inspectFile(key, resolve(folder, text), nowMs, report);
       if (key === 'env') inspectVariable(text, report);
-      if (hasInvalidUtf8(text)) report('warnings', key, invalidUtf8Message);
     }
     inspectKeyPair(mapping, folder, report);
     inspectKeyring(mapping, folder, report);
@@ -90,8 +88,7 @@ function findTextProblem(kind: FileKind | undefined, text: string): string | und
   if (kind === 'certificate' || kind === 'ca' || kind === 'pinned') return faultOfCertificates(text);
   if (kind === 'key') return faultOfKey(text);
   if (text.trim() === '') return 'is empty';
-  if (kind === 'cephConf') return findCephConfProblem(text);
-  return kind === 'secret' && hasInvalidUtf8(text) ? invalidUtf8Message : undefined;
+  return kind === 'cephConf' ? findCephConfProblem(text) : undefined;
 }
 
 function findCephConfProblem(text: string): string | undefined {

@@ -1,3 +1,4 @@
+import { distance as levenshtein } from 'fastest-levenshtein';
 import type { z } from 'zod';
 
 /** Returns the default message for a Zod issue. A message that the schema defines takes precedence. */
@@ -67,17 +68,4 @@ export function closestMatch(word: string, known: readonly string[]): string | u
 export function suggest(word: string, known: readonly string[]): string {
   const suggestion = closestMatch(word, known);
   return suggestion === undefined ? '' : `: did you mean ${suggestion}?`;
-}
-
-function levenshtein(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, index) => index);
-  for (const [i, letter] of [...a].entries()) {
-    const nextRow = [i + 1];
-    for (let j = 1; j <= b.length; j++) {
-      const substitutionCost = (row[j - 1] ?? 0) + (letter === b[j - 1] ? 0 : 1);
-      nextRow.push(Math.min(substitutionCost, (row[j] ?? 0) + 1, (nextRow[j - 1] ?? 0) + 1));
-    }
-    row = nextRow;
-  }
-  return row[b.length] ?? 0;
 }

@@ -7,20 +7,10 @@ export const secretFile = () =>
   z
     .string()
     .min(1)
-    .transform((path) => new Secret(() => readSecret(path)));
-
-function readSecret(file: string): string {
-  const text = readText(file);
-  if (hasInvalidUtf8(text)) throw new Error(`${file} ${invalidUtf8Message}`);
-  return withoutLineEnd(text);
-}
+    .transform((path) => new Secret(() => withoutLineEnd(readText(path))));
 
 /** Editors and `echo` end a file with a newline, which Kubernetes keeps when it turns the file into a variable. */
 const withoutLineEnd = (text: string): string => text.replace(/[\r\n]\s*$/, '');
-
-/** Whether the text has a replacement character, which indicates that it was saved in an encoding such as Latin-1. */
-export const hasInvalidUtf8 = (text: string): boolean => text.includes('\ufffd');
-export const invalidUtf8Message = 'has characters that are not UTF-8: save it as UTF-8';
 
 const inlineSecretError =
   'secrets are not allowed in the configuration: use `{ env: NAME }` for an environment variable, or the key that ends in _file';

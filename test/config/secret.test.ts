@@ -36,13 +36,13 @@ test.each([
 });
 
 test.each([
-  ['UTF-16', Buffer.from('\ufeffsecret', 'utf16le'), 'is saved as UTF-16 (“Unicode” in Windows): save it as UTF-8'],
-  ['UTF-16 without a mark', Buffer.from('secret', 'utf16le'), 'is saved as UTF-16'],
-  ['Latin-1', Buffer.from('Käse', 'latin1'), 'has characters that are not UTF-8: save it as UTF-8'],
-])('rejects a secret in %s', (_what, bytes, reason) => {
+  ['UTF-16', Buffer.from('\ufeffsecret', 'utf16le')],
+  ['UTF-16 without a mark', Buffer.from('secret', 'utf16le')],
+  ['Latin-1', Buffer.from('Käse', 'latin1')],
+])('rejects a secret in %s', (_what, bytes) => {
   const file = temporaryFile('password');
   writeFileSync(file, bytes);
-  expect(() => secretFile().parse(file).reveal()).toThrow(`${file} ${reason}`);
+  expect(() => secretFile().parse(file).reveal()).toThrow(`${file} is not a text file, or is not saved as UTF-8`);
 });
 
 test('the environment is read on demand, and a missing variable is named', () => {

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { tryReadText } from '../../config/configured-file.ts';
+import { readSystemFile } from '../../protocols/text-file.ts';
 import type { Host } from '../host.ts';
 import { sudo } from '../suggest-command.ts';
 
@@ -17,7 +17,7 @@ const loopbackPattern = /^((0{16}FFFF0000)?.{6}7F|0{24}01000000)$/;
 
 /** The listening TCP sockets of this host. */
 export function listListeners({ root }: Host): readonly Listener[] {
-  const read = (path: string) => tryReadText(join(root, path)).text ?? '';
+  const read = (path: string) => readSystemFile(join(root, path));
   const packageUser = /^prometheus:[^:]*:(\d+):/m.exec(read('etc/passwd'))?.[1];
   const listeners: Listener[] = [];
   for (const line of `${read('proc/net/tcp')}\n${read('proc/net/tcp6')}`.split('\n')) {

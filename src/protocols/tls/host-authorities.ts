@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { readText } from '../text-file.ts';
+import { readSystemFile } from '../text-file.ts';
 import { splitCertificates } from './pem.ts';
 
 /** The bundles of Debian, Red Hat, SUSE, and of Alpine and the BSDs. */
@@ -25,7 +25,7 @@ export const versionOf = (paths: readonly string[]): string =>
 /** The certificates in PEM. Like OpenSSL, it skips unreadable files, and those of a folder without a hashed name. */
 export function readAuthorities(paths: readonly string[]): readonly string[] {
   const files = paths.flatMap((path) => ifReadable(() => hashedFilesIn(path)) ?? path);
-  return [...new Set(files.flatMap((file) => splitCertificates(ifReadable(() => readText(file)) ?? '')))];
+  return [...new Set(files.flatMap((file) => splitCertificates(readSystemFile(file))))];
 }
 
 const hashedFilesIn = (folder: string): readonly string[] =>
