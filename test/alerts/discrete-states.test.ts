@@ -5,10 +5,14 @@ import { alerts } from './shipped.ts';
 /** Sensors whose states have their own alerts, by name. */
 const separateTypes = ['power_supply', 'drive', 'memory', 'processor'];
 
+/** The first selector of a term chooses the states. Later ones only restrict it. */
+const selects = (term: string, state: string): boolean =>
+  new RegExp(`^(?:${/state=~"([^"]+)"/.exec(term)?.[1]})$`).test(state);
+
 test('every state that a board calls critical has an alert, for all types of sensors', () => {
   const { expr = '' } = alerts.find(({ alert }) => alert === 'BmcSensorFault') ?? {};
-  const patterns = [...expr.matchAll(/state=~"([^"]+)"/g)].map(([, pattern = '']) => new RegExp(`^(?:${pattern})$`));
-  const isReported = (state: string) => patterns.some((pattern) => pattern.test(state));
+  const terms = expr.split(' or ');
+  const isReported = (state: string) => terms.some((term) => selects(term, state));
   const sensorTypes = Array.from({ length: 64 }, (_, type) => type).filter((type) => {
     return !separateTypes.includes(sensorTypeName(type));
   });
@@ -19,7 +23,9 @@ test('every state that a board calls critical has an alert, for all types of sen
   const criticalStates = states.filter(({ severity }) => severity === 'critical' || severity === 'nonrecoverable');
   expect(criticalStates.length).toBeGreaterThan(20);
   expect(criticalStates.map(({ name }) => name).filter((name) => !isReported(name))).toEqual([]);
-  // The patterns must not match healthy states.
-  const healthyStates = states.filter(({ severity }) => severity === 'ok');
-  expect(healthyStates.map(({ name }) => name).filter(isReported)).toEqual([]);
+  // A healthy state has no severity. Only a term that also requires an unhealthy sensor may select it.
+  const unconditional = terms.filter((term) => !/ and on .*sensor_state\{state="noncritical"/.test(term));
+  const healthyStates = states.filter(({ name, severity }) => name !== '' && severity === undefined);
+  expect(healthyStates.length).toBeGreaterThan(20);
+  expect(healthyStates.filter(({ name }) => unconditional.some((term) => selects(term, name)))).toEqual([]);
 });
