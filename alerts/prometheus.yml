@@ -10,7 +10,7 @@ global:
   external_labels:
     cluster: rack1
 
-# Do not use a pattern: it would also load compat-ipmi-exporter.yml and recording.yml, which only keep older names.
+# Do not use a pattern: it would also load compat-ipmi-exporter.yml, which only records the names of ipmi_exporter.
 rule_files:
   - rules/rackwatch.yml
   - rules/lxd.yml

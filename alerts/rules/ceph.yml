@@ -783,15 +783,3 @@ groups:
           last_seen_local: *ceph-last_seen_local
           fault_period: *ceph-fault_period-2
           end_reason: *ceph-end_reason-2
-  - name: storage
-    rules:
-      # The average of all operations of a class. With the average of the OSDs' averages, idle OSDs would
-      # count as much as busy ones.
-      - record: device_class:rackwatch_ceph_osd_operation_latency_seconds:mean5m
-        expr: >-
-          sum by (cluster, device_class, operation) (max without (instance, replica, job) (rate(rackwatch_ceph_osd_operation_latency_seconds_sum[5m])))
-          / (sum by (cluster, device_class, operation) (max without (instance, replica, job) (rate(rackwatch_ceph_osd_operation_latency_seconds_count[5m]))) > 0)
-      - record: device_class:rackwatch_ceph_osd_bluestore_commit_latency_seconds:mean5m
-        expr: >-
-          sum by (cluster, device_class) (max without (instance, replica, job) (rate(rackwatch_ceph_osd_bluestore_commit_latency_seconds_sum[5m])))
-          / (sum by (cluster, device_class) (max without (instance, replica, job) (rate(rackwatch_ceph_osd_bluestore_commit_latency_seconds_count[5m]))) > 0)

@@ -113,7 +113,7 @@ groups:
             session of this peer.
           runbook_url: /runbooks/BgpdCrashing.md
           dashboard_url: /d/rackwatch-routing
-          dashboard_panel: "56961" # Flaps and restarts
+          dashboard_panel: "99461" # Flaps and restarts
           verdict: *frr-verdict
           last_seen: *frr-last_seen
           last_seen_local: *frr-last_seen_local
@@ -525,7 +525,7 @@ groups:
             {{ $labels.peer }} counters' there.
           runbook_url: /runbooks/BfdSessionFlapping.md
           dashboard_url: /d/rackwatch-routing
-          dashboard_panel: "56961" # Flaps and restarts
+          dashboard_panel: "99461" # Flaps and restarts
           verdict: *frr-verdict
           last_seen: *frr-last_seen
           last_seen_local: *frr-last_seen_local
@@ -575,7 +575,7 @@ groups:
             lost: check the switch and the load of the routers.
           runbook_url: /runbooks/VrrpFlapping.md
           dashboard_url: /d/rackwatch-routing
-          dashboard_panel: "56961" # Flaps and restarts
+          dashboard_panel: "99461" # Flaps and restarts
           verdict: *frr-verdict
           last_seen: *frr-last_seen
           last_seen_local: *frr-last_seen_local

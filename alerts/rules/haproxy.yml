@@ -244,7 +244,7 @@ groups:
             each health check.
           runbook_url: /runbooks/HaproxyNoServers.md
           dashboard_url: /d/rackwatch-haproxy
-          dashboard_panel: "31682" # Backends down
+          dashboard_panel: "32947" # Backends down
           verdict: *haproxy-verdict
           last_seen: *haproxy-last_seen
           last_seen_local: *haproxy-last_seen_local
@@ -341,7 +341,7 @@ groups:
             if no server is available, and 504 after a timeout. Other errors come from the servers; see their logs.
           runbook_url: /runbooks/HaproxyErrors.md
           dashboard_url: /d/rackwatch-haproxy
-          dashboard_panel: "88411" # 5xx rate
+          dashboard_panel: "53713" # 5xx rate
           verdict: *haproxy-verdict
           last_seen: *haproxy-last_seen
           last_seen_local: *haproxy-last_seen_local

@@ -131,7 +131,7 @@ groups:
             shows which time servers respond.
           runbook_url: /runbooks/HostClockFree.md
           dashboard_url: /d/rackwatch-server
-          dashboard_panel: "92003" # NTP sync
+          dashboard_panel: "97623" # NTP sync
           verdict: *hosts-verdict
           last_seen: *hosts-last_seen
           last_seen_local: *hosts-last_seen_local

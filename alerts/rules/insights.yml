@@ -390,7 +390,7 @@ groups:
             host.
           runbook_url: /runbooks/OsdLossNotSurvivable.md
           dashboard_url: /d/rackwatch-storage
-          dashboard_panel: "54717" # Space after the loss of an OSD
+          dashboard_panel: "95001" # Space after the loss of an OSD
           verdict: *insights-verdict
           last_seen: *insights-last_seen
           last_seen_local: *insights-last_seen_local

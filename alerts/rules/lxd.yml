@@ -432,7 +432,7 @@ groups:
             failed start, or a virtual machine on LXD, use info instead of console.
           runbook_url: /runbooks/InstanceDown.md
           dashboard_url: /d/rackwatch-instance
-          dashboard_panel: "57250" # Expected state
+          dashboard_panel: "17375" # Expected state
           verdict: *lxd-verdict
           last_seen: *lxd-last_seen
           last_seen_local: *lxd-last_seen_local
@@ -510,7 +510,7 @@ groups:
             instead of console.
           runbook_url: /runbooks/InstanceEndedByItself.md
           dashboard_url: /d/rackwatch-instance
-          dashboard_panel: "54048" # OOM kills and crashes
+          dashboard_panel: "63148" # OOM kills and crashes
           verdict: *lxd-verdict
           last_seen: *lxd-last_seen
           last_seen_local: *lxd-last_seen_local
@@ -585,7 +585,7 @@ groups:
             alerts about them cannot fire. Start the agent in it with systemctl start lxd-agent (or incus-agent).
           runbook_url: /runbooks/InstanceAgentGone.md
           dashboard_url: /d/rackwatch-instance
-          dashboard_panel: "38982" # VM agent
+          dashboard_panel: "44999" # VM agent
           verdict: *lxd-verdict
           last_seen: *lxd-last_seen
           last_seen_local: *lxd-last_seen_local
@@ -702,7 +702,7 @@ groups:
             get {{ $labels.name }} limits.memory{{ with $labels.project }}{{ if ne . "default" }} --project {{ . }}{{ end }}{{ end }}.
           runbook_url: /runbooks/InstanceOutOfMemory.md
           dashboard_url: /d/rackwatch-instance
-          dashboard_panel: "54048" # OOM kills and crashes
+          dashboard_panel: "63148" # OOM kills and crashes
           verdict: *lxd-verdict
           last_seen: *lxd-last_seen
           last_seen_local: *lxd-last_seen_local
@@ -1263,49 +1263,3 @@ groups:
           last_seen_local: *lxd-last_seen_local
           fault_period: *lxd-fault_period-3
           end_reason: *lxd-end_reason-3
-  - name: traffic
-    rules:
-      - record: role:link_receive_bytes:rate5m
-        expr: sum by (cluster, role) (max without (instance, replica, job) (rate(lxd_link_receive_bytes_total[5m]) or rate(incus_link_receive_bytes_total[5m])))
-      - record: role:link_transmit_bytes:rate5m
-        expr: sum by (cluster, role) (max without (instance, replica, job) (rate(lxd_link_transmit_bytes_total[5m]) or rate(incus_link_transmit_bytes_total[5m])))
-      - record: project:network_receive_bytes:rate5m
-        expr: sum by (cluster, project) (max without (instance, replica, job) (rate(rackwatch_instance_network_receive_bytes_total[5m])))
-      - record: project:network_transmit_bytes:rate5m
-        expr: sum by (cluster, project) (max without (instance, replica, job) (rate(rackwatch_instance_network_transmit_bytes_total[5m])))
-  - name: cpu
-    rules:
-      # From node_exporter or IncusOS. A ratio of two rates is also correct while the series are younger than
-      # the window. The last term ends the series as soon as the host stops to report.
-      - record: member:node_cpu_used:ratio5m
-        expr: >-
-          sum by (cluster, member) (max without (instance, replica, job) (rate(node_cpu_seconds_total{member!="", mode!~"idle|iowait"}[5m])))
-          / sum by (cluster, member) (max without (instance, replica, job) (rate(node_cpu_seconds_total{member!=""}[5m])))
-          and on (cluster, member) node_cpu_seconds_total{cpu="0", mode="idle"}
-      # In cores. Absent for virtual machines without an agent.
-      - record: member_project_name:cpu_seconds:rate5m
-        expr: >-
-          max by (cluster, member, project, name) (rate(rackwatch_instance_cpu_seconds_total[5m]))
-          unless on (cluster, member, project, name) {__name__=~"(lxd|incus)_procs_total", type="virtual-machine"} == 0
-      # Lacks virtual machines without an agent. A member without running instances has the value 0.
-      - record: member:instances_cpu_used:ratio5m
-        expr: >-
-          (sum by (cluster, member) (member_project_name:cpu_seconds:rate5m) or 0 * max by (cluster, member) (rackwatch_member_reachable) unless on (cluster, member) {__name__=~"(lxd|incus)_procs_total", type="virtual-machine"} == 0)
-          / max by (cluster, member) (rackwatch_member_cpus)
-          and on (cluster, member) rackwatch_member_reachable == 1
-  - name: memory
-    rules:
-      # The value of rackwatch's pages. With ZFS and without node_exporter, that is the upper bound of the server.
-      # The last term is for hosts of which only Prometheus has a value.
-      - record: member:memory_used:bytes
-        expr: >-
-          max by (cluster, member) (rackwatch_member_memory_used_bytes)
-          or max by (cluster, member) (rackwatch_member_memory_used_upper_bound_bytes)
-          or max by (cluster, member) (node_memory_MemTotal_bytes{member!=""} - node_memory_MemAvailable_bytes
-          - (clamp_min(node_zfs_arc_size - node_zfs_arc_c_min, 0) or 0 * node_memory_MemTotal_bytes))
-      # Lacks virtual machines without an agent. A member without running instances has the value 0.
-      - record: member:instances_memory_used:bytes
-        expr: >-
-          (sum by (cluster, member) (max without (instance, replica, job) (rackwatch_instance_memory_used_bytes))
-          or 0 * max by (cluster, member) (rackwatch_member_reachable) unless on (cluster, member) {__name__=~"(lxd|incus)_procs_total", type="virtual-machine"} == 0)
-          and on (cluster, member) rackwatch_member_reachable == 1

@@ -52,7 +52,7 @@ groups:
       - record: rackwatch_scrapes:ovn_gateway_on_preferred_chassis
         expr: max without (instance, replica, job) (ovn_gateway_on_preferred_chassis) or rackwatch_scrapes:ovn_gateway_on_preferred_chassis and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_gateway_on_preferred_chassis[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ovn_absent_gateway
-        expr: max without (instance, replica, job) (topk by (cluster, network) (1, rackwatch_absence_info{network!="", backend=""} or on (cluster, network) last_over_time(rackwatch_absence_info{network!="", backend=""}[1h]))) or rackwatch_scrapes:ovn_absent_gateway and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_absent_gateway[5m]) and on (cluster) ovn:rackwatch_scrapes:down
+        expr: max without (instance, replica, job) (topk by (cluster, network) (1, rackwatch_absence_info or on (cluster, network) last_over_time(rackwatch_absence_info[1h]))) or rackwatch_scrapes:ovn_absent_gateway and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_absent_gateway[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ovn_gateway_moves_increase30m
         expr: max without (instance, replica, job) (increase(ovn_gateway_moves_total[30m]) and ovn_gateway_moves_total) or rackwatch_scrapes:ovn_gateway_moves_increase30m and on (cluster) ovn:rackwatch_scrapes:lost or last_over_time(rackwatch_scrapes:ovn_gateway_moves_increase30m[5m]) and on (cluster) ovn:rackwatch_scrapes:down
       - record: rackwatch_scrapes:ovn_controller_flow_computations_rate5m

@@ -582,7 +582,7 @@ groups:
             {{ if eq $labels.target "" "cluster" }}{{ $labels.name }}{{ else }}{{ $labels.target }}{{ end }}.
           runbook_url: /runbooks/ExpectedMissing.md
           dashboard_url: /d/rackwatch-self
-          dashboard_panel: "85681" # Expected but missing
+          dashboard_panel: "29150" # Expected but missing
           verdict: *rackwatch-verdict
           last_seen: *rackwatch-last_seen
           last_seen_local: *rackwatch-last_seen_local

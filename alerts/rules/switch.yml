@@ -445,11 +445,3 @@ groups:
           last_seen_local: *switch-last_seen_local
           fault_period: *switch-fault_period-3
           end_reason: *switch-end_reason-3
-  - name: switch-traffic
-    rules:
-      # rackwatch reads a switch every one to two minutes, and the window must contain three reads. At a
-      # scrape interval of 15 s, its samples span exactly eight reads.
-      - record: role:switch_receive_bytes:rate8m
-        expr: sum by (cluster, role) (max by (cluster, switch, ifName) (rate(ifHCInOctets[8m15s])) * on (cluster, switch, ifName) group_left (role) max by (cluster, switch, ifName, role) (switch_port_info))
-      - record: role:switch_transmit_bytes:rate8m
-        expr: sum by (cluster, role) (max by (cluster, switch, ifName) (rate(ifHCOutOctets[8m15s])) * on (cluster, switch, ifName) group_left (role) max by (cluster, switch, ifName, role) (switch_port_info))

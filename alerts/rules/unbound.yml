@@ -167,7 +167,7 @@ groups:
             unbound_answers_bogus counts the latter. If it does not increase, check the external connection of the instance.
           runbook_url: /runbooks/UnboundServfail.md
           dashboard_url: /d/rackwatch-dns
-          dashboard_panel: "62408" # SERVFAIL rate
+          dashboard_panel: "37221" # SERVFAIL rate
           verdict: *unbound-verdict
           last_seen: *unbound-last_seen
           last_seen_local: *unbound-last_seen_local

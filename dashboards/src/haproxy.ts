@@ -18,7 +18,6 @@ const hasBackends = `haproxy_backend_status{${selected}}`;
 
 const backendsWithoutServer = stat({
   title: 'Backends down',
-  id: 31682,
   details: 'Backends',
   description: 'Backends without any reachable server. Their users get errors.',
   queries: { backends: `sum(min by (project, proxy) (haproxy_backend_status{${selected}, state="DOWN"}))` },
@@ -61,7 +60,6 @@ const requests = graph({
 
 const errors = graph({
   title: '5xx rate',
-  id: 88411,
   description: 'Share of responses with a 5xx status. HAProxy itself returns 503 if no server is available.',
   queries: {
     '{{proxy}}': `${perProxy(`rate(haproxy_frontend_http_responses_total{${selected}, code="5xx"}[$__rate_interval])`)} / ${rateOf('haproxy_frontend_http_requests_total')}`,

@@ -32,7 +32,6 @@ const longestMaintenance = stat({
 
 const displacedInstances = stat({
   title: 'Displaced',
-  id: 16763,
   next: 'instances',
   description: 'Evacuated instances that have not returned to their member, although the member is back.',
   queries: {

@@ -40,18 +40,14 @@ export const listDashboardMetrics = (dashboards: object): readonly string[] =>
 
 /** The expressions, and the selectors in the queries that the texts of alerts run. */
 function listRuleQueries(): readonly string[] {
-  const readYaml = (file: string): unknown => parse(readFileSync(`${root}alerts/${file}`, 'utf8'));
+  const readGroups = (file: string) => (parse(readFileSync(file, 'utf8')) as { groups: readonly RuleGroup[] }).groups;
   const rules = readdirSync(`${root}alerts/rules`)
-    .flatMap((file) => (readYaml(`rules/${file}`) as { groups: readonly RuleGroup[] }).groups)
+    .flatMap((file) => readGroups(`${root}alerts/rules/${file}`))
     .flatMap((group) => group.rules);
   const texts = rules.flatMap(({ annotations = {} }) => Object.values(annotations));
   return [
     ...rules.map(({ expr }) => expr),
     ...texts.flatMap((text) => text.match(/[\w:]+\{\w+[=!]/g) ?? []).map((start) => start.replace(/\{.*/, '')),
-    // `rackwatch rules --set` prints these.
-    ...Object.values(readYaml('thresholds.yml') as Record<string, string>).map((expr) =>
-      expr.replaceAll(/<[\w.]+>/g, '1'),
-    ),
   ];
 }
 

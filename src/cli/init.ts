@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import type { Config } from '../config/schema.ts';
 import { isConfiguredFrom } from './configure/debian.ts';
-import { configureFolder, describeFolderUpgrade, hasForeignAlerts } from './configure/folder.ts';
+import { configureFolder, hasForeignAlerts } from './configure/folder.ts';
 import { describeProxy, readProxy } from './configure/proxy.ts';
 import { describeReceivers, listReceivers } from './configure/receivers.ts';
 import { describeSite } from './configure/site.ts';
@@ -219,8 +219,7 @@ function finishFolder(file: string, config: Config): boolean {
     );
     return false;
   }
-  const ofUpgrade = describeFolderUpgrade(file, config);
-  print(...describeOutcomes(configureFolder(file, config), folder), ...ofUpgrade);
+  print(...describeOutcomes(configureFolder(file, config), folder));
   const receivers = listReceivers(config.notify);
   print(...describeReceivers(receivers), ...describeProxy(receivers, readProxy(config.proxy)), '');
   return true;

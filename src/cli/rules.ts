@@ -3,7 +3,6 @@ import { renderRuleFiles } from '../rules/render.ts';
 import { groupsOf, type RuleFile } from '../rules/rule.ts';
 import { toPrometheusRule, toYaml } from '../rules/yaml.ts';
 import { limitsNotice, withComments } from './alerts/comments.ts';
-import { withFrozenRecordings } from './alerts/legacy-rules.ts';
 import type { CliOptions } from './options.ts';
 
 const notice = [
@@ -35,7 +34,6 @@ const formats: Readonly<Record<string, (files: readonly RuleFile[]) => string>> 
   },
 };
 
-/** Earlier releases printed a single resource named `rackwatch`. One resource keeps this name to replace it. */
 const resourceName = ({ name }: RuleFile): string => (name === 'rackwatch' ? 'rackwatch' : `rackwatch-${name}`);
 
 /** Prints the rules with the limits, labels and links of the command line. */
@@ -48,8 +46,7 @@ export async function rules(options: CliOptions): Promise<number> {
   const config = options.config === undefined ? undefined : await readConfig(options.config);
   const limits = createLimits(config?.limits ?? {});
   const settings = { ...config?.settings, limits, clusterLabel, dashboards, runbooks };
-  const files = withFrozenRecordings(renderRuleFiles(settings), settings);
-  const text = format(files.map((file) => withComments(file, { limits })));
+  const text = format(renderRuleFiles(settings).map((file) => withComments(file, limits)));
   await new Promise((resolve) => process.stdout.write(text, resolve));
   return 0;
 }

@@ -18,7 +18,6 @@ function switchOf({ isRequiredBecause: reason, name }: FaultDefinition) {
 }
 
 function thresholdKey([key, { defaultValue, help, kind }]: readonly [string, Limit]) {
-  if (kind === 'constant') return [];
   const fault = faultsByName.get(key);
   const number = numberSchemas(
     fault && !fault.isRequiredBecause ? 'must be more than 0, or false to switch it off' : undefined,
@@ -26,10 +25,10 @@ function thresholdKey([key, { defaultValue, help, kind }]: readonly [string, Lim
   const value: z.ZodType<number | false> = fault
     ? z.union([number, switchOf(fault)], { error: 'expected a number, or false' })
     : number;
-  return [[key, value.default(defaultValue).describe(help)] as const];
+  return [key, value.default(defaultValue).describe(help)] as const;
 }
 
-const thresholds = Object.fromEntries([...limitsByKey].flatMap(thresholdKey));
+const thresholds = Object.fromEntries([...limitsByKey].map(thresholdKey));
 
 /** Prometheus requires each unit at most once, the largest first. */
 export const alertDelay = z

@@ -2,7 +2,7 @@ import * as z from 'zod';
 import { defineInsight } from '../engine/insight.ts';
 import { type Emit, gauge, info } from '../engine/metric.ts';
 import { switchLosses } from '../model/network/cables/cabled-ports.ts';
-import { absenceLabels, absences } from '../model/redundancy/survival/absences.ts';
+import { preferredMembers } from '../model/redundancy/survival/absences.ts';
 import { instancesWithoutDestination } from '../model/redundancy/survival/destinations.ts';
 import type { Loss } from '../model/redundancy/survival/loss.ts';
 import { osdLosses } from '../model/redundancy/survival/storage.ts';
@@ -48,8 +48,8 @@ const withoutDestination = info('rackwatch_instance_without_destination_info', {
 });
 
 const absence = info('rackwatch_absence_info', {
-  help: 'Things that are down whenever the member in the label `absent` is down.',
-  labels: absenceLabels,
+  help: 'The OVN gateway of the network fails over whenever the member in the label `absent` is down.',
+  labels: ['absent', 'network'],
 });
 const serversDown = gauge('rackwatch_backend_servers_down', {
   help: 'Number of servers of an HAProxy backend that are down on at least one load balancer, except disabled ones.',
@@ -101,7 +101,7 @@ export const survival = defineInsight({
       const { member, name, project } = instance;
       emit(withoutDestination, { project, name, member, reason }, 1);
     }
-    for (const labels of absences(facts, config.servers)) emit(absence, labels, 1);
+    for (const labels of preferredMembers(facts)) emit(absence, labels, 1);
     for (const { count, ...labels } of countServersDown(facts)) emit(serversDown, labels, count);
   },
 });

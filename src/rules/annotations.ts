@@ -32,8 +32,8 @@ export function renderAnnotations(
   const { alert } = fault;
   const isOutage = fault === outage;
   const runbook = isOutage ? ofOutage('{{ .Labels.check }}{{ else }}Outage').render(context) : fault.name;
-  const [uid, title, id] = alert.dashboard;
-  const panel = title === undefined ? undefined : String(id ?? panelId(title));
+  const [uid, title] = alert.dashboard;
+  const panel = title === undefined ? undefined : String(panelId(title));
   const description = renderText(fault, 'description', context).replaceAll(/lxc\s\(or\sincus\)/g, client);
   return {
     summary: renderText(fault, 'summary', context),

@@ -12,7 +12,6 @@ import { timing } from '../model/timing.ts';
 import { type AnnotationSettings, renderAnnotations } from './annotations.ts';
 import { alertFiles, type RecordingFile } from './files.ts';
 import { selectFindings } from './finding-rules.ts';
-import { dashboardRecordings } from './recording.ts';
 import { type CommentedGroup, type CommentedRule, groupsOf, type Rule, type RuleFile } from './rule.ts';
 
 export interface RuleSettings extends AnnotationSettings {
@@ -22,8 +21,6 @@ export interface RuleSettings extends AnnotationSettings {
   readonly isUsed?: (names: readonly string[]) => boolean;
   /** False if no BMC is read with `/probe`. */
   readonly hasFleet?: boolean;
-  /** By alert: PromQL that decides in place of its check. */
-  readonly expressions?: ReadonlyMap<string, string>;
 }
 
 /** Shorter than the five minutes for which Prometheus looks back. */
@@ -36,8 +33,7 @@ export function renderRuleFiles(settings: RuleSettings = {}): readonly RuleFile[
     .filter(([name]) => isUsed(sourcesOf(name)))
     .map(([name, comment]) => {
       const selected = faults.filter(({ alert }) => alert.file === name && isUsed(sourcesOfAlert(alert)));
-      const { groups } = renderRecordingFile({ name, comment, groups: dashboardRecordings[name] ?? [] }, settings);
-      return { name, comment, groups: [...renderAlertGroups(name, selected, settings), ...groups] };
+      return { name, comment, groups: renderAlertGroups(name, selected, settings) };
     });
 }
 
@@ -140,8 +136,6 @@ function renderCondition(
   const hasPromql = alert.expr && !(isForProbe(fault) && settings.hasFleet === false);
   // Its recording rules remain in any case, because dashboards and users read them.
   const expr = hasPromql ? render(alert.expr, context) : '';
-  const replacement = settings.expressions?.get(name);
-  if (replacement) return withVerdict(fault, replacement, context);
   if (!expr || context.limits.isOff(name)) return ofFindings;
   const own = followsFindings(fault) ? withVerdict(fault, expr, context) : expr;
   return ofFindings ? `${own}\nor on (${listIdentity(fault, context)}) ${ofFindings}` : own;

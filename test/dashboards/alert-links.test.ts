@@ -2,15 +2,16 @@ import { parser } from '@prometheus-io/lezer-promql';
 import { expect, test } from 'vitest';
 import { FAULTS_TITLE } from '../../dashboards/src/kit/findings.ts';
 import { hasFindings } from '../../src/checks/framework/alert-series.ts';
-import { faults } from '../../src/checks/index.ts';
+import { metricsOf } from '../../src/checks/framework/metric-names.ts';
+import { faults, faultsByName } from '../../src/checks/index.ts';
 import { panelId } from '../../src/rules/panel-id.ts';
 import { labelsOfAlert } from '../alerts/alert-labels.ts';
 import { isRightOfSet } from '../alerts/durations.ts';
 import { readShippedRules } from '../alerts/rule-files.ts';
-import { alerts, readRules, readShipped } from '../alerts/shipped.ts';
-import { pathOf, releasesWith } from '../released/releases.ts';
+import { alerts, readShipped } from '../alerts/shipped.ts';
 import { buildCatalogue } from '../support/catalogue.ts';
 import { seriesOf } from '../support/promql.ts';
+import { alertSubjects } from './alert-subjects.ts';
 import { type BuiltDashboard, type BuiltPanel, built, contentPanels } from './built.ts';
 
 const catalogue = buildCatalogue();
@@ -84,14 +85,13 @@ function shows(panel: BuiltPanel, families: ReadonlySet<string>, variables: read
   return selectors.length > 0 && required.every(isUsed);
 }
 
-const released = readRules(pathOf('31d271f', 'shipped-rules'));
-
-/** The panel of an alert of findings shows those, or the series that its rule in 0.6.0 has read. */
+/** The panel of an alert of findings shows those, or a metric that has the facts of its check. */
 function subjectOf(name: string, expr: string): string {
   if (/^Rackwatch(TooOld|LabelConflict)$/.test(name)) return 'instance:rackwatch_scrapes:success_ratio3m';
-  if (name === 'MemberMemoryFull') return 'rackwatch_member_memory_total_bytes';
-  if (name !== 'Outage' && !faults.some((fault) => fault.name === name && hasFindings(fault))) return expr;
-  return released.find(({ alert }) => alert === name)?.expr ?? 'rackwatch_finding';
+  const fault = faultsByName.get(name);
+  if (!fault || (name !== 'Outage' && !hasFindings(fault))) return expr;
+  if (fault.alert.dashboard[1] === FAULTS_TITLE) return 'rackwatch_finding';
+  return alertSubjects[name] ?? metricsOf(fault).join(' or ');
 }
 
 // The dead man's switch has no series.
@@ -126,15 +126,3 @@ test.each(faults.filter(({ alert, check }) => check && !alert.thingLabels))(
     expect(part).toBe(check?.part);
   },
 );
-
-test.each(releasesWith('shipped-rules'))('the panels that the alerts of %s link to keep their ids', (release) => {
-  const panelsOf = (url = '') => built.flatMap(([, board]) => (url === `/d/${board.uid}` ? contentPanels(board) : []));
-  const withPanel = readRules(pathOf(release, 'shipped-rules')).filter(
-    ({ annotations }) => annotations?.['dashboard_panel'],
-  );
-  const broken = withPanel.filter(({ annotations = {} }) =>
-    panelsOf(annotations['dashboard_url']).every(({ id }) => String(id) !== annotations['dashboard_panel']),
-  );
-  expect(withPanel.length).toBeGreaterThan(0);
-  expect(broken.map(({ alert }) => alert)).toEqual([]);
-});

@@ -194,9 +194,11 @@ describe.each(built)('%s', (_, dashboard) => {
       expect(target.datasource?.uid).toBe(datasource.uid);
       expect([target.range ?? false, target.instant ?? false].filter(Boolean)).toHaveLength(1);
       expect(unfilteredSelectorsIn(target.expr)).toEqual([]);
-      // Panels over a long range must not skip samples between two points, unless they show the value of a recording.
+      // Panels over a long range must not skip samples between two points, unless they show a mean over a set time.
       if (target.range && !isQuickRate(target.expr))
-        expect(fixedRatesIn(target.expr).filter((rate) => !recordedRates.has(rate))).toEqual([]);
+        expect(fixedRatesIn(target.expr).filter((rate) => !recordedRates.has(rate) && !means.includes(rate))).toEqual(
+          [],
+        );
     },
   );
 });
@@ -206,6 +208,14 @@ const fixedRatesIn = (expression: string): string[] =>
   [...expression.matchAll(/rate\(([^[{]*)[^[]*(\[(?!\$__rate_interval)[^\]]*\])/g)].map(
     ([, family, window]) => `${family}${window}`,
   );
+
+/** Graphs that keep their window in every time range. */
+const means = [
+  ...['sum', 'count'].map((part) => `rackwatch_ceph_osd_operation_latency_seconds_${part}[5m]`),
+  'node_cpu_seconds_total[5m]',
+  'ifHCInOctets[8m15s]',
+  'ifHCOutOctets[8m15s]',
+];
 
 const recordedRates = new Set(
   readShippedRules().flatMap(({ rules }) =>

@@ -13,11 +13,7 @@ const catalogue = buildCatalogue();
 const rules = renderRules();
 
 test('the committed files have the rendered rules', () => {
-  expect(
-    readShippedRules()
-      .filter(({ name }) => !name.endsWith('-frozen'))
-      .flatMap((group) => group.rules),
-  ).toEqual(rules);
+  expect(readShippedRules().flatMap((group) => group.rules)).toEqual(rules);
 });
 
 test('no two files record the same series', () => {

@@ -9,7 +9,7 @@ import { readPage } from './fleet.mjs';
 import { exactCpuMsOf, freePort } from './process.mjs';
 import { scaled } from './short.mjs';
 
-/** Measures the CPU time of the rules beside those of 0.6.0, each in a real Prometheus with the same week of samples. */
+/** Measures the CPU time of the rules: that of a real Prometheus with them, less that of one without, on the same week of samples. */
 
 const SIZES = (process.env.BENCH_MEMBERS ?? scaled('1,3', '3')).split(',').map(Number);
 const INTERVAL_S = scaled(15, 1);
@@ -17,7 +17,6 @@ const INTERVAL_S = scaled(15, 1);
 const ROUNDS = scaled(16, 2);
 const MAX_PAST_S = scaled(7 * 86_400, 60);
 const root = join(import.meta.dirname, '../..');
-const released = join(root, 'test/released/31d271f/shipped-rules');
 
 export const needs = ['prometheus'];
 
@@ -30,12 +29,10 @@ export async function run(report) {
     );
     await once(server.listen(0, '127.0.0.1'), 'listening');
     try {
-      const [none, old, current, upgraded] = await measure(home, page, `127.0.0.1:${server.address().port}`);
+      const [none, withRules] = await measure(home, page, `127.0.0.1:${server.address().port}`);
       const name = members === 1 ? 'one server' : `${members} members`;
-      const note = (cpuMs) =>
-        `${Math.round(cpuMs - none)} ms against ${Math.round(old - none)} ms every ${INTERVAL_S} s`;
-      report(`${name}: rules of configure`, (current - none) / (old - none), '× CPU of 0.6.0', note(current));
-      report(`${name}: with recording.yml`, (upgraded - none) / (old - none), '× CPU of 0.6.0', note(upgraded));
+      const note = `every ${INTERVAL_S} s; Prometheus needs ${Math.round(none)} ms without them`;
+      report(`${name}: rules of configure`, withRules - none, 'ms CPU', note);
     } finally {
       server.close();
       rmSync(home, { recursive: true });
@@ -46,20 +43,13 @@ export async function run(report) {
 function writeRules(home, config) {
   const file = join(home, 'rackwatch.yaml');
   writeFileSync(file, JSON.stringify(config));
-  const rackwatch = (command) =>
-    execFileSync(process.execPath, [join(root, 'dist/main.js'), command, '--config', file], { maxBuffer: 2 ** 24 });
-  rackwatch('configure');
-  writeFileSync(join(home, 'upgraded.yml'), rackwatch('rules'));
+  execFileSync(process.execPath, [join(root, 'dist/main.js'), 'configure', '--config', file]);
 }
 
-const listRules = (folder) =>
-  readdirSync(folder)
-    .filter((name) => !name.startsWith('compat-'))
-    .map((name) => join(folder, name));
-
-/** @returns the CPU milliseconds per interval without rules, with those of 0.6.0, and with the two new sets */
+/** @returns the CPU milliseconds per interval without the rules, and with them */
 async function measure(home, page, address) {
-  const sets = [[], listRules(released), listRules(join(home, 'alerts/rules')), [join(home, 'upgraded.yml')]];
+  const folder = join(home, 'alerts/rules');
+  const sets = [[], readdirSync(folder).map((name) => join(folder, name))];
   writePast(home, `${page}up 1\n`, address, sets.flat());
   const children = await Promise.all(sets.map((files, index) => start(home, index, files, address)));
   try {

@@ -8,7 +8,6 @@ import { sources } from '../../src/sources/index.ts';
 import { anchorOf } from '../../src/ui/markdown.ts';
 import { root } from './generated-files.ts';
 import { type MenuEntry, readMenu } from './menu.ts';
-import { movedPages } from './moved-pages.ts';
 
 const menu = readMenu();
 
@@ -21,15 +20,8 @@ export function buildSite(): ReadonlyMap<string, string | Buffer> {
     const content = readFileSync(join(root, file));
     site.set(pathOf(file), file.endsWith('.md') ? renderPage(file, content.toString(), pending) : content);
   }
-  for (const [name, place] of movedPages) site.set(`docs/${name}.html`, renderRedirect(`${place}.html`));
   return site;
 }
-
-/** Unlike a refresh, the script keeps the anchor. */
-const renderRedirect = (href: string): string => `<!doctype html>
-<html lang="en"><head><meta charset="utf-8"><title>Moved</title><script>location.replace('${href}' + location.hash)</script></head>
-<body><a href="${href}">This page has moved.</a></body></html>
-`;
 
 /** Path of a repository file on the site. */
 const pathOf = (file: string): string => file.replace(/(^|\/)README\.md$/, '$1index.html').replace(/\.md$/, '.html');

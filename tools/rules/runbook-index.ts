@@ -1,7 +1,7 @@
 import type { FaultDefinition, RuleFileName } from '../../src/checks/framework/definition.ts';
-import { defaultLimits } from '../../src/checks/framework/limits.ts';
+import { defaultLimits, keyedLimitsOf } from '../../src/checks/framework/limits.ts';
 import { faults } from '../../src/checks/index.ts';
-import { readCondition, thresholdsOf } from '../../src/cli/alerts/conditions.ts';
+import { readCondition } from '../../src/cli/alerts/conditions.ts';
 import { describeDelay } from '../../src/cli/alerts/delays.ts';
 
 const MARK = '<!-- The rest of this page is generated from src/checks and the runbooks by `npm run rules`. -->';
@@ -41,7 +41,7 @@ function toRow(fault: FaultDefinition): string {
     readCondition(fault).replaceAll('|', '\\|'),
     alert.labels?.severity ? '[by effect](../README.md#outages)' : alert.severity,
     describeDelay(fault, alert.for?.[0], defaultLimits),
-    thresholdsOf(fault)
+    keyedLimitsOf(fault)
       .map(([key, { defaultValue }]) => `\`${key}: ${defaultValue}\``)
       .join(', '),
   ];

@@ -36,7 +36,6 @@ export const cacheHitRate = graph({
 
 export const failures = graph({
   title: 'SERVFAIL rate',
-  id: 62408,
   description: 'Share of responses with SERVFAIL, because other servers did not answer or a signature is invalid.',
   queries: {
     '{{name}}': `max by (project, name) (rate(unbound_answer_rcodes_total{${selected}, rcode="SERVFAIL"}[$__rate_interval])) / ${perServer('unbound_answer_rcodes_total')}`,

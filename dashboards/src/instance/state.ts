@@ -15,7 +15,6 @@ export const state = stat({
 
 export const expected = stat({
   title: 'Expected state',
-  id: 57250,
   description: 'Shows a fault if the instance should run but does not.',
   queries: { down: `max(${isDown(selected)})` },
   mappings: texts({ value: 0, text: '✓ as expected', color: 'good' }, { value: 1, text: '✗ should run', color: 'bad' }),

@@ -35,7 +35,6 @@ export const memory = graph({
 
 export const oomKills = graph({
   title: 'OOM kills and crashes',
-  id: 54048,
   description:
     'Processes per hour that the kernel killed at the memory limit, and whether the instance stopped unexpectedly.',
   queries: {
@@ -47,7 +46,6 @@ export const oomKills = graph({
 
 export const agent = timeline({
   title: 'VM agent',
-  id: 38982,
   needs: 'a virtual machine',
   description: 'Whether the agent answers. `lxc exec` and some metrics require it.',
   queries: { agent: `max({__name__=~"(lxd|incus)_instance_agent_up", ${selected}})` },

@@ -5,8 +5,6 @@ import { minIntervalOf } from './rate-window.ts';
 
 export interface CommonOptions {
   readonly title: string;
-  /** The id that a renamed panel had under its first title. Links in sent notifications contain it. */
-  readonly id?: number;
   /** Describes the value and when it indicates a problem. */
   readonly description: string;
   /** Configuration or hardware that the panel requires. An empty panel displays it after "needs". */
@@ -27,7 +25,7 @@ export interface PanelDefinition extends Pick<CommonOptions, 'details' | 'next' 
 /** Adds the properties that all types of panel have. */
 export const definePanel = (options: CommonOptions, build: (width: number) => Panel): PanelDefinition => ({
   ...options,
-  id: options.id ?? panelId(options.title),
+  id: panelId(options.title),
   build: (width) => {
     const panel = { ...build(width), title: options.title, description: options.description };
     const interval = minIntervalOf(JSON.stringify(panel.targets));

@@ -17,7 +17,6 @@ const ACTIVE = 'broken|degraded|unknown';
 
 const causeLinks = `rackwatch_finding_cause_info{${job}}`;
 const incidentRanks = `rackwatch_finding_incident_rank{${job}}`;
-const since = `max by (${THING}) (rackwatch_finding_since_timestamp_seconds{${job}}) * 1000`;
 
 const incidentsSince = (states: string): string =>
   `1000 * rackwatch_incident_since_timestamp_seconds{${job}, state=~"${states}"}`;
@@ -63,14 +62,13 @@ function causesOf(faults: string): string {
 }
 
 /**
- * The start of each finding, with the state and title of its incident. Data from before release 0.8 have no incidents.
+ * The start of each finding, with the state and title of its incident.
  * `topk` prevents duplicates, because replicas can disagree, and old titles linger after a restart of Prometheus.
  */
 function describeFindings(): string {
   const incidents = `topk by (${INCIDENT}) (1, ${incidentsSince('.+')})`;
   const titled = `max by (${THING}, state, title) (0 * ${incidentRanks} + on(${INCIDENT}) group_left(state, title) ${incidents})`;
-  const untitled = `${findingsOf(job, ACTIVE, 'state')} * on(${THING}) group_left() ${since}`;
-  return `topk by (${THING}) (1, ${titled} or on(${THING}) ${untitled})`;
+  return `topk by (${THING}) (1, ${titled})`;
 }
 
 /** A table of the current causes with their incidents. The name of each check links to its runbook. */
@@ -133,17 +131,6 @@ function firstIncident(selector: string): string {
   return `bottomk(1, (${byState.join(' or ')}) and on(${INCIDENT}) ${first}) % ${RANK_STEP}`;
 }
 
-/** For data from before release 0.8: the worst finding by state, then causes before effects, then the oldest. */
-function worstFinding(selector: string): string {
-  const byState = looks
-    .filter(({ state }) => ACTIVE.includes(state))
-    .map(({ mark, state }, rank) => withMark(`${2 * rank + 2} * ${findingsOf(selector, state, 'name')}`, mark));
-  const faults = `(${byState.join(' or ')})`;
-  const ranks = `(${faults} unless on(${THING}) ${causeLinks} or ${faults} + 1)`;
-  const worst = `bottomk(1, ${RANK_STEP} * ${ranks} + on(${THING}) group_left() ${since}) % ${RANK_STEP}`;
-  return `label_join(${worst}, "title", ": ", "name", "check")`;
-}
-
 /** The value 0 while the absence of faults is known. Faults outside the scope can be the reason for another state than ok. */
 function withoutFault(scope: FaultScope): string {
   const isKnown = verdictOfScope(scope, 'ok|degraded|broken');
@@ -152,7 +139,7 @@ function withoutFault(scope: FaultScope): string {
 
 export const clusterFaults: FaultScope = { subjects: 'the cluster' };
 
-const namedFault = `label_join(${firstIncident(job)} or on() ${worstFinding(job)}, "fault", " ", "mark", "title")`;
+const namedFault = `label_join(${firstIncident(job)}, "fault", " ", "mark", "title")`;
 
 export const worstFault = stat({
   title: 'Worst fault',

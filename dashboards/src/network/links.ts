@@ -1,4 +1,5 @@
 import { steps, upOrDown } from '../kit/colors.ts';
+import { linkTraffic } from '../kit/link-traffic.ts';
 import { graph } from '../kit/panels.ts';
 import { percentile95 } from '../kit/query.ts';
 import { computed } from '../kit/recordings.ts';
@@ -8,8 +9,8 @@ import { portsByRole } from '../switch/selectors.ts';
 
 const usageSteps = steps([0, 'good'], [0.7, 'warning'], [0.9, 'bad']);
 const utilization = `max by (member, device, role) ${computed('member_device:link_utilization:ratio5m', 'member=~"$member"')}`;
-const received = computed('role:link_receive_bytes:rate5m');
-const sent = computed('role:link_transmit_bytes:rate5m');
+const received = linkTraffic('receive');
+const sent = linkTraffic('transmit');
 
 export const receivedByRole = graph({
   title: 'Received by role',

@@ -1,19 +1,17 @@
 import { accents } from '../kit/colors.ts';
 import type { PanelDefinition } from '../kit/definition.ts';
+import { type Direction, linkTraffic } from '../kit/link-traffic.ts';
 import { graph } from '../kit/panels.ts';
 import { overRange, percentile95 } from '../kit/query.ts';
-import { computed } from '../kit/recordings.ts';
 import { job } from '../kit/shared.ts';
-
-type Direction = 'receive' | 'transmit';
-
-const atMembers = (direction: Direction, role: string): string =>
-  computed(`role:link_${direction}_bytes:rate5m`, `role="${role}"`);
 
 const wanPorts = `switch_port_info{${job}, role="wan"}`;
 const portCounters = { receive: 'ifHCInOctets', transmit: 'ifHCOutOctets' };
 
-/** With the window of the recordings `role:switch_*_bytes:rate8m`. */
+/**
+ * rackwatch reads a switch every one to two minutes, and the window must contain three reads. At a scrape interval of
+ * 15 s, its samples span exactly eight reads.
+ */
 const atSwitch = (direction: Direction): string =>
   `(sum(max by (switch, ifName) (rate(${portCounters[direction]}{${job}}[8m15s]) and on(switch, ifName) ${wanPorts})))`;
 
@@ -51,15 +49,15 @@ export const wan = trafficGraph(
   'WAN',
   'Traffic at the switch ports with the role wan, which the provider counts. Without them, traffic of the links of the members with this role.',
   (direction, show) =>
-    `${show(atSwitch(direction))} or ${show(atMembers(direction, 'wan'))} unless on() ${overRange('last_over_time', wanPorts)}`,
+    `${show(atSwitch(direction))} or ${show(linkTraffic(direction, 'wan'))} unless on() ${overRange('last_over_time', wanPorts)}`,
 );
 
 export const uplink = trafficGraph(
   'Uplink',
   'Traffic of all links of the members with the role uplink.',
-  (direction, show) => show(atMembers(direction, 'uplink')),
+  (direction, show) => show(linkTraffic(direction, 'uplink')),
 );
 
 export const mesh = trafficGraph('Mesh', 'Traffic of all links between the members.', (direction, show) =>
-  show(atMembers(direction, 'mesh')),
+  show(linkTraffic(direction, 'mesh')),
 );

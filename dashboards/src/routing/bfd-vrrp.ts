@@ -47,7 +47,6 @@ export const daemonsAndRpkiCaches = timeline({
 
 export const flapsAndRestarts = graph({
   title: 'Flaps and restarts',
-  id: 56961,
   description: 'Changes of VRRP states, failures of BFD sessions and restarts of bgpd per hour, by router.',
   queries: {
     '{{router}} VRRP': `sum by (router) (max by (router, vrid, proto, interface, subinterface) (increase(frr_vrrp_state_transitions_total{${selected}}[1h])))`,

@@ -64,7 +64,6 @@ export const errorsOfProcess = graph({
 
 export const expectedButMissing = table({
   title: 'Expected but missing',
-  id: 85681,
   description: 'Things that were present before or are configured, but are missing.',
   queries: [
     orNoRow(

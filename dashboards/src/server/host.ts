@@ -67,7 +67,6 @@ export const clockError = graph({
 
 export const ntpSync = stat({
   title: 'NTP sync',
-  id: 92003,
   needs: 'node_exporter',
   description:
     'Whether the kernel has marked the clock as synchronised. chrony only sets this flag with `rtcsync`. Without that option, use the panel “Clock error”.',

@@ -94,7 +94,6 @@ export const monitors = table({
 
 export const lossOfOsd = table({
   title: 'Space after the loss of an OSD',
-  id: 54717,
   description:
     'Whether the other OSDs of the class can store the data of each OSD without becoming nearly full, and the space that would remain. This is only about capacity: the dashboard Cluster shows whether the data stay available.',
   queries: [

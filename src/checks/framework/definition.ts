@@ -114,7 +114,7 @@ export interface AlertDefinition {
   readonly firesFor?: SelectFindings;
   /** Whether `firesFor` lacks the data to decide on a series. It then stays for as long as its findings do. */
   readonly lacksInput?: (labels: Labels, input: CheckInput) => boolean;
-  /** Findings of other checks whose acceptance covers its PromQL, also that of release 0.6. Default: `firesFor`. */
+  /** Findings of other checks whose acceptance covers its PromQL. Default: `firesFor`. */
   readonly reports?: SelectFindings;
   /**
    * An alert of the same file and `thingLabels` that covers this one's PromQL while it fires. Unlike an inhibition rule,
@@ -130,8 +130,8 @@ export interface AlertDefinition {
   readonly description: Text;
   /** Whether notifications start with the state of the cluster. True by default. */
   readonly hasVerdict?: false;
-  /** UID of a dashboard, and the title of its panel that shows the fault. A renamed panel also needs its id. */
-  readonly dashboard: readonly [uid: string, panel?: string, id?: number];
+  /** UID of a dashboard, and the title of its panel that shows the fault. */
+  readonly dashboard: readonly [uid: string, panel?: string];
 }
 
 export type SelectFindings = (findings: readonly DatedFinding[], input: CheckInput) => readonly DatedFinding[];

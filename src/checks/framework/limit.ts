@@ -10,7 +10,6 @@ const limitOfKind =
 export const ratioLimit = limitOfKind('ratio');
 export const amountLimit = limitOfKind('amount');
 export const countLimit = limitOfKind('count');
-export const releasedConstant = (value: number): Limit => limitOfKind('constant')(value, '');
 
 /** For texts: `85 %`. */
 export const inPercent = (limit: Limit): Template => ({

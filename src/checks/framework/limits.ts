@@ -2,7 +2,7 @@ import { faults } from '../index.ts';
 import type { FaultDefinition } from './definition.ts';
 import type { Limit, Limits } from './template.ts';
 
-/** The thresholds of a fault with their keys in `limits:` and in `rackwatch rules --set`: `ALERT` or `ALERT.KEY`. */
+/** The thresholds of a fault with their keys in `limits:`: `ALERT` or `ALERT.KEY`. */
 export const keyedLimitsOf = ({
   limit,
   name,

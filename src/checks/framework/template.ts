@@ -30,11 +30,8 @@ export interface Recording extends Template {
 /** A threshold that `limits:` can change. In a template, it stands for its value. */
 export interface Limit extends Template {
   readonly defaultValue: number;
-  /**
-   * A `ratio` is above 0 and at most 1. An `amount` is above 0, and a `count` may be 0. A `constant` is not a
-   * threshold, but earlier releases let `rackwatch rules --set` change it.
-   */
-  readonly kind: 'ratio' | 'amount' | 'count' | 'constant';
+  /** A `ratio` is above 0 and at most 1. An `amount` is above 0, and a `count` may be 0. */
+  readonly kind: 'ratio' | 'amount' | 'count';
   /** One sentence for the reference of the configuration, with the unit. */
   readonly help: string;
 }

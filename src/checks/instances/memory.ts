@@ -119,7 +119,7 @@ const instanceOutOfMemory = defineFault({
       because the instance reached its memory limit. Check which services are missing there, then lxc (or incus) config
       get {{ $labels.name }} limits.memory${projectOption}.
     `,
-    dashboard: ['rackwatch-instance', 'OOM kills and crashes', 54048],
+    dashboard: ['rackwatch-instance', 'OOM kills and crashes'],
   },
 });
 

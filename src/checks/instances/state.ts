@@ -69,7 +69,7 @@ const instanceDown = defineFault({
       console log before a start erases it: lxc (or incus) console {{ $labels.name }} --show-log${projectOption}. For a
       failed start, or a virtual machine on LXD, use info instead of console.
     `,
-    dashboard: ['rackwatch-instance', 'Expected state', 57250],
+    dashboard: ['rackwatch-instance', 'Expected state'],
   },
 });
 
@@ -182,7 +182,7 @@ const instanceEndedByItself = defineFault({
       it: lxc (or incus) console {{ $labels.name }} --show-log${projectOption}. For a virtual machine on LXD, use info
       instead of console.
     `,
-    dashboard: ['rackwatch-instance', 'OOM kills and crashes', 54048],
+    dashboard: ['rackwatch-instance', 'OOM kills and crashes'],
   },
 });
 
@@ -249,7 +249,7 @@ const instanceAgentGone = defineFault({
       day, but not for ${delay}. The virtual machine runs, but its memory, file systems and addresses are unknown, and
       alerts about them cannot fire. Start the agent in it with systemctl start lxd-agent (or incus-agent).
     `,
-    dashboard: ['rackwatch-instance', 'VM agent', 38982],
+    dashboard: ['rackwatch-instance', 'VM agent'],
   },
 });
 

@@ -50,7 +50,7 @@ const hostClockFree = defineFault({
       synchronised. It drifts by up to some seconds a day. chronyc sources on that server
       shows which time servers respond.
     `,
-    dashboard: ['rackwatch-server', 'NTP sync', 92003],
+    dashboard: ['rackwatch-server', 'NTP sync'],
   },
 });
 

@@ -56,7 +56,7 @@ const ovnGatewayUnbound = defineFault({
 
 const absentGateway = heldAs(
   'ovn_absent_gateway',
-  promql`topk by (${cluster}, network) (1, rackwatch_absence_info{network!="", backend=""} or on (${cluster}, network) last_over_time(rackwatch_absence_info{network!="", backend=""}[1h]))`,
+  promql`topk by (${cluster}, network) (1, rackwatch_absence_info or on (${cluster}, network) last_over_time(rackwatch_absence_info[1h]))`,
 );
 
 const ovnGatewayNotPreferred = defineFault({

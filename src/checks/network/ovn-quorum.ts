@@ -5,7 +5,6 @@ import { forEachTarget } from '../framework/check.ts';
 import { bothFrom, ifTwoSidesRepeat } from '../framework/conflicts.ts';
 import { defineFault, type FaultDefinition, type SelectFindings } from '../framework/definition.ts';
 import { enumerate, type Labels } from '../framework/finding.ts';
-import { releasedConstant } from '../framework/limit.ts';
 import { delay, template } from '../framework/template.ts';
 import { belowMinimum } from '../redundancy/missing-units.ts';
 import { listServersWithoutQuorum, silentServers } from './ovn-databases.ts';
@@ -66,12 +65,9 @@ const ovnDatabaseNoLeader = defineFault({
   },
 });
 
-const oneCluster = releasedConstant(1);
-
 const ovnDatabaseSplit = defineFault({
   name: 'OvnDatabaseSplit',
   action: 'Join the database servers into one cluster',
-  limit: oneCluster,
   metrics: ['ovn_db_info'],
   // An election can fall between two answers of one read.
   delays: [ifTwoSidesRepeat(() => bothFrom(ovnFacts, 'ovn'))],

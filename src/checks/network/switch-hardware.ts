@@ -6,11 +6,8 @@ import { type SwitchComponentFacts, switchFacts } from '../../sources/switch/fac
 import { type CheckInput, type Find, forEachTarget } from '../framework/check.ts';
 import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import { type Fault, type Labels, severityItems } from '../framework/finding.ts';
-import { releasedConstant } from '../framework/limit.ts';
 import { template } from '../framework/template.ts';
 import { absenceFromStack } from './stacks.ts';
-
-const normalSupply = releasedConstant(1);
 
 /** CISCO-ENVMON-MIB has its own label for the name of each kind of component. Other MIBs use `part`. */
 const descriptionLabels = {
@@ -54,7 +51,6 @@ const switchSupplyFailed = defineFault({
   name: 'SwitchSupplyFailed',
   action: 'Check the feed of the power supply NAME, or replace it',
   inputs: ['switch-supplies'],
-  limit: normalSupply,
   metrics: ['ciscoEnvMonSupplyState', 'switch_part_healthy'],
   check: {
     part: 'network',
@@ -97,12 +93,9 @@ function describeHealth(
   ];
 }
 
-const normalFan = releasedConstant(1);
-
 const switchFanFailed = defineFault({
   name: 'SwitchFanFailed',
   action: 'Replace the fan(s) NAME',
-  limit: normalFan,
   metrics: ['ciscoEnvMonFanState', 'switch_part_healthy'],
   check: {
     part: 'network',
@@ -124,12 +117,9 @@ const switchFanFailed = defineFault({
   },
 });
 
-const normalTemperature = releasedConstant(1);
-
 const switchTooWarm = defineFault({
   name: 'SwitchTooWarm',
   action: 'Check the cooling of the switch',
-  limit: normalTemperature,
   metrics: ['ciscoEnvMonTemperatureState', 'switch_part_healthy'],
   check: {
     part: 'network',

@@ -101,7 +101,7 @@ const osdLossNotSurvivable = defineFault({
       class on the host could not take its data without becoming full. Free space in this class, or add an OSD to the
       host.
     `,
-    dashboard: ['rackwatch-storage', 'Space after the loss of an OSD', 54717],
+    dashboard: ['rackwatch-storage', 'Space after the loss of an OSD'],
   },
 });
 

@@ -96,7 +96,7 @@ const bfdSessionFlapping = defineFault({
       hour, and with it BGP. Packets are lost, or the timers are too short for the link. Run vtysh -c 'show bfd peer
       {{ $labels.peer }} counters' there.
     `,
-    dashboard: ['rackwatch-routing', 'Flaps and restarts', 56961],
+    dashboard: ['rackwatch-routing', 'Flaps and restarts'],
   },
 });
 

@@ -99,7 +99,7 @@ const bgpdCrashing = defineFault({
       end. journalctl -u frr there shows the reason. If an update of a peer causes the crash, it happens again with each
       session of this peer.
     `,
-    dashboard: ['rackwatch-routing', 'Flaps and restarts', 56961],
+    dashboard: ['rackwatch-routing', 'Flaps and restarts'],
   },
 });
 

@@ -90,7 +90,7 @@ const vrrpFlapping = defineFault({
       Virtual router {{ $labels.vrid }} on {{ $labels.interface }} of {{ $labels.router }} has changed its state {{ $value }} times within half an hour. Each time, connections through its address are interrupted. Advertisements are
       lost: check the switch and the load of the routers.
     `,
-    dashboard: ['rackwatch-routing', 'Flaps and restarts', 56961],
+    dashboard: ['rackwatch-routing', 'Flaps and restarts'],
   },
 });
 

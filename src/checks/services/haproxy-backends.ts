@@ -54,7 +54,7 @@ const haproxyNoServers = defineFault({
       first, then the network between them and the load balancer. show stat at the socket of HAProxy shows the result of
       each health check.
     `,
-    dashboard: ['rackwatch-haproxy', 'Backends down', 31682],
+    dashboard: ['rackwatch-haproxy', 'Backends down'],
   },
 });
 
@@ -221,7 +221,7 @@ const haproxyErrors = defineFault({
       More than ${inPercent(maxErrors)} of the responses of the frontend {{ $labels.proxy }} have a 5xx status. HAProxy itself returns 503
       if no server is available, and 504 after a timeout. Other errors come from the servers; see their logs.
     `,
-    dashboard: ['rackwatch-haproxy', '5xx rate', 88411],
+    dashboard: ['rackwatch-haproxy', '5xx rate'],
   },
 });
 

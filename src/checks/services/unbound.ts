@@ -107,7 +107,7 @@ const unboundServfail = defineFault({
       {{ $labels.name }} answers with SERVFAIL, because other servers do not respond, or signatures are invalid.
       unbound_answers_bogus counts the latter. If it does not increase, check the external connection of the instance.
     `,
-    dashboard: ['rackwatch-dns', 'SERVFAIL rate', 62408],
+    dashboard: ['rackwatch-dns', 'SERVFAIL rate'],
   },
 });
 

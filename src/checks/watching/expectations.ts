@@ -54,7 +54,7 @@ const expectedMissing = defineFault({
       for ${delay}. If this is intended, run rackwatch accept --config FILE --name '{{ $labels.name }}'. Otherwise check
       {{ if eq $labels.target "" "cluster" }}{{ $labels.name }}{{ else }}{{ $labels.target }}{{ end }}.
     `,
-    dashboard: ['rackwatch-self', 'Expected but missing', 85681],
+    dashboard: ['rackwatch-self', 'Expected but missing'],
   },
 });
 

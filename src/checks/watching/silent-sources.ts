@@ -11,7 +11,6 @@ import {
 } from '../framework/definition.ts';
 import { ifItRepeats } from '../framework/delay-rules.ts';
 import { type DatedFinding, labelSetsOf } from '../framework/finding.ts';
-import { releasedConstant } from '../framework/limit.ts';
 import { delay, template } from '../framework/template.ts';
 import { findMemberFaults } from '../members/worst-fault.ts';
 import { lostServices, namingServers } from './blackout-alerts.ts';
@@ -21,8 +20,6 @@ import { silentOvnFaults } from './silent-ovn.ts';
 import { areMonitorsSilent } from './silent-servers.ts';
 import { untilVotersReturn } from './stopped-daemons.ts';
 import { findUnreachableTargets, untilDiscovered } from './unreachable.ts';
-
-const oneSource = releasedConstant(1);
 
 const silentTargets = findingsOfChecks(
   'ClusterSilent',
@@ -44,7 +41,6 @@ const ifAllAreSilent: SelectFindings = (findings, input) => {
 const allSourcesSilent = defineFault({
   name: 'AllSourcesSilent',
   judgedAs: 'ClusterSilent',
-  limit: oneSource,
   alert: {
     file: 'rackwatch',
     component: 'rackwatch',

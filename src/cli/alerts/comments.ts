@@ -3,15 +3,9 @@ import type { FaultDefinition } from '../../checks/framework/definition.ts';
 import { defaultLimits, delayKey, keyedLimitsOf } from '../../checks/framework/limits.ts';
 import type { Limits } from '../../checks/framework/template.ts';
 import { faultsByName } from '../../checks/index.ts';
-import type { RuleSettings } from '../../rules/render.ts';
 import { mapRules, type Rule, type RuleFile } from '../../rules/rule.ts';
 import { readCondition, withThresholds } from './conditions.ts';
 import { describeDelay } from './delays.ts';
-
-interface CommentSettings extends Pick<RuleSettings, 'limits' | 'expressions'> {
-  /** The limits of rackwatch itself, if `rules --set` gives the rules different ones. */
-  readonly ownLimits?: Limits;
-}
 
 /** For the top of a file. A reload of rackwatch changes a threshold without changing the file. */
 export const limitsNotice = [
@@ -20,38 +14,28 @@ export const limitsNotice = [
 ];
 
 /** Adds a comment to each alert that says when it fires, with the delay and the thresholds in force. */
-export const withComments = (file: RuleFile, settings: CommentSettings = {}): RuleFile =>
+export const withComments = (file: RuleFile, limits: Limits = defaultLimits): RuleFile =>
   mapRules(file, (commented) => {
     const { comment, rule } = commented;
     const fault = faultsByName.get(rule.alert ?? '');
     return fault
-      ? { ...commented, comment: [...describeAlert(fault, rule, settings).flatMap(wrap), ...comment] }
+      ? { ...commented, comment: [...describeAlert(fault, rule, limits).flatMap(wrap), ...comment] }
       : commented;
   });
 
-function describeAlert(fault: FaultDefinition, rule: Rule, settings: CommentSettings): readonly string[] {
+function describeAlert(fault: FaultDefinition, rule: Rule, limits: Limits): readonly string[] {
   const { alert, name } = fault;
-  const { limits: ruleLimits = defaultLimits, ownLimits = ruleLimits } = settings;
-  const isReplaced = settings.expressions?.has(name) === true;
-  const hasPromql = isReplaced || alert.expr !== undefined;
-  const readsFindings = !isReplaced && hasFindings(fault);
-  const limits = hasPromql ? ruleLimits : ownLimits;
   const lines = [
     `Fires when: ${withoutLinks(withThresholds(readCondition(fault), fault, limits))}`,
-    `Delay: ${describeDelay(fault, rule.for, isReplaced ? undefined : ownLimits)}. ${describeKey(delayKey(name), rule.for, alert.for?.[0])}`,
+    `Delay: ${describeDelay(fault, rule.for, limits)}. ${describeKey(delayKey(name), rule.for, alert.for?.[0])}`,
   ];
+  const applied = hasFindings(fault) ? ', applied by rackwatch' : '';
   for (const [key, limit] of keyedLimitsOf(fault)) {
     const value = limits.of(limit);
-    if (limit.kind === 'constant' && value === limit.defaultValue) continue;
-    const own = ownLimits.of(limit);
-    const applied = own === value ? ', applied by rackwatch' : ` in the PromQL, but rackwatch applies ${own}`;
-    lines.push(`Threshold: ${value}${readsFindings ? applied : ''}. ${describeKey(key, value, limit.defaultValue)}`);
+    lines.push(`Threshold: ${value}${applied}. ${describeKey(key, value, limit.defaultValue)}`);
   }
-  if (isReplaced)
-    lines.push(
-      'Because of --set, the expression below decides instead of rackwatch. It is from release 0.6, and may miss some of these cases.',
-    );
-  if (readsFindings && ownLimits.isOff(name)) lines.unshift(`Switched off by \`${name}: false\`, so it does not fire.`);
+  if (hasFindings(fault) && limits.isOff(name))
+    lines.unshift(`Switched off by \`${name}: false\`, so it does not fire.`);
   return lines;
 }
 

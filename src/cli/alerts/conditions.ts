@@ -11,17 +11,13 @@ export function readCondition({ name }: FaultDefinition): string {
   return paragraph.replaceAll(/\s+/g, ' ').split(/(?<=\.) /)[0] ?? '';
 }
 
-/** The limits that `limits:` can set. */
-export const thresholdsOf = (fault: FaultDefinition) =>
-  keyedLimitsOf(fault).filter(([, { kind }]) => kind !== 'constant');
-
 const formatValue = ({ kind }: Limit, value: number): string =>
   kind === 'ratio' ? `${Number((100 * value).toPrecision(12))} %` : String(value);
 
 /** Replaces the default thresholds in the condition of an alert with those of `limits`. */
 export function withThresholds(condition: string, fault: FaultDefinition, limits: Limits): string {
   const values = new Map(
-    thresholdsOf(fault).map(([, limit]) => [
+    keyedLimitsOf(fault).map(([, limit]) => [
       formatValue(limit, limit.defaultValue),
       formatValue(limit, limits.of(limit)),
     ]),

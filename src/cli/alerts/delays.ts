@@ -8,11 +8,9 @@ import { timing } from '../../model/timing.ts';
 /**
  * Examples: `5m`, `7m (5m in rackwatch, then 2m in the rule)`, `1m, or 5m if the stop may have been requested`.
  * @param ruleDelay the `for` of the rule
- * @param limits those of rackwatch itself. Omit them if the rule does not read its findings.
  */
-export function describeDelay(fault: FaultDefinition, ruleDelay: string | undefined, limits?: Limits): string {
+export function describeDelay(fault: FaultDefinition, ruleDelay: string | undefined, limits: Limits): string {
   const usual = ruleDelay ?? 'none';
-  if (!limits) return usual;
   const plus = (ms: number) => prometheusDuration(ms + durationMsOf(ruleDelay ?? ''));
   const fixedMs = fixedWaitMsOf(fault, limits);
   if (fixedMs > 0 && !ruleDelay) return `${prometheusDuration(fixedMs)} in rackwatch`;

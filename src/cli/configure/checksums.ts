@@ -10,7 +10,7 @@ export interface ChecksumLocation {
   readonly checksumFile: string;
 }
 
-/** By path. The file has no version, because 0.4.0 would not read it with one. */
+/** By path. */
 const checksumsSchema = z.record(z.string(), z.string());
 export type Checksums = Readonly<z.output<typeof checksumsSchema>>;
 

@@ -7,7 +7,7 @@ import type { Config } from '../../config/schema.ts';
 import { type Host, isServiceConfig } from '../host.ts';
 import { sudo } from '../suggest-command.ts';
 import { renderAlertmanager } from './alertmanager.ts';
-import { isUnedited, readChecksums } from './checksums.ts';
+import { readChecksums } from './checksums.ts';
 import { shippedService } from './compose.ts';
 import { renderLogin, renderPrometheus } from './prometheus.ts';
 import { listReceivers } from './receivers.ts';
@@ -15,7 +15,6 @@ import { renderRules } from './rules.ts';
 import { prepareSite, recordOutcomes } from './setup-record.ts';
 import { generatedNotice } from './shipped.ts';
 import { describeSite } from './site.ts';
-import { describeUpgrade } from './upgrade-notes.ts';
 import { type Destination, type GeneratedFile, writeFiles } from './written-files.ts';
 
 /** Nothing depends on ca-certificates, but Alertmanager needs it for receivers with TLS. */
@@ -42,13 +41,11 @@ const identify = (configFile: string): string => join(realpathSync(dirname(confi
 export function configureDebian(config: Config, root: string, configFile?: string) {
   const { destination, files, notes } = planDebian(config, root, prepareSite(config, configFile));
   rejectForeignConfiguration(destination);
-  const hasOnlyOwnJobs = isUnedited(destination, 'prometheus/prometheus.yml');
-  const ofUpgrade = describeUpgrade(join(destination.folder, 'prometheus'), config, { configFile, hasOnlyOwnJobs });
   if (configFile)
     files.push({ path: ORIGIN_FILE, text: `${JSON.stringify({ version: 1, config: identify(configFile) })}\n` });
   const outcomes = writeFiles(files, destination);
   if (configFile) recordOutcomes(config, configFile, outcomes, true);
-  return { folder: destination.folder, outcomes, notes: [...ofUpgrade, ...notes] };
+  return { folder: destination.folder, outcomes, notes };
 }
 
 export const isConfigured = (root: string): boolean => existsSync(join(root, 'etc', CHECKSUM_FILE));
@@ -82,7 +79,7 @@ export function planDebian(config: Config, root: string, site = describeSite(con
   };
   const target = { folder: join(folder, 'prometheus'), minorVersion, hasTestRoutes: true, lacksWebInterface: true };
   const alertmanager = renderAlertmanager(listReceivers(config.notify), site, target);
-  const rules = renderRules(config, site, target.folder);
+  const rules = renderRules(config, site);
   const files = [
     ...[
       renderPrometheus('prometheus.yml', config, site, { rules }),

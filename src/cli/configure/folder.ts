@@ -3,7 +3,6 @@ import { dirname, join, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
 import { ownLabel, renderAdditions } from './additions.ts';
 import { renderAlertmanager } from './alertmanager.ts';
-import { isUnedited } from './checksums.ts';
 import { renderCompose } from './compose.ts';
 import { renderGrafana } from './grafana.ts';
 import { renderLogin, renderPrometheus } from './prometheus.ts';
@@ -11,7 +10,6 @@ import { listReceivers } from './receivers.ts';
 import { renderRules } from './rules.ts';
 import { prepareSite, recordOutcomes } from './setup-record.ts';
 import { packageFolder } from './shipped.ts';
-import { describeUpgrade } from './upgrade-notes.ts';
 import { chooseGroup, type Outcomes, writeFiles } from './written-files.ts';
 
 const CHECKSUM_FILE = '.checksums.json';
@@ -23,22 +21,13 @@ const ALERTMANAGER_FOLDER = '/etc/alertmanager';
 
 export const isWritten = (folder: string): boolean => existsSync(join(folder, CHECKSUM_FILE));
 
-/** Whether the folder has an `alerts/` that `configure` has not written, such as that of an earlier release. */
+/** Whether the folder has an `alerts/` that `configure` has not written. */
 export const hasForeignAlerts = (folder: string): boolean => existsSync(join(folder, 'alerts')) && !isWritten(folder);
 
 /** The label stays after one `--for existing`. Other setups lack it, because a new label restarts all firing alerts. */
 export function hasOwnLabel(folder: string): boolean {
   const file = join(folder, 'alerts/rules/rackwatch.yml');
   return existsSync(file) && readFileSync(file, 'utf8').includes(`ruleset: ${ownLabel.ruleset}`);
-}
-
-/** Call it before `configureFolder`, which replaces the files of the earlier release. */
-export function describeFolderUpgrade(configFile: string, config: Config, isShared = false): readonly string[] {
-  const folder = dirname(resolve(configFile));
-  const location = { folder, checksumFile: CHECKSUM_FILE };
-  const isGuest = isShared || hasOwnLabel(folder);
-  const hasOnlyOwnJobs = !isGuest && PROMETHEUS_FILES.every((name) => isUnedited(location, `alerts/${name}`));
-  return describeUpgrade(join(folder, 'alerts'), config, { configFile, isShared, hasOnlyOwnJobs });
 }
 
 /**
@@ -54,7 +43,7 @@ export function configureFolder(configFile: string, config: Config, isShared = f
   const group = chooseGroup(folder);
   const receivers = listReceivers(config.notify);
   const isGuest = isShared || hasOwnLabel(folder);
-  const rules = renderRules(config, site, join(folder, 'alerts'), isGuest);
+  const rules = renderRules(config, site, isGuest);
   const alertFiles = [
     ...PROMETHEUS_FILES.map((name) => renderPrometheus(name, config, site, { rules, isGuest })),
     ...renderLogin(config),

@@ -1,8 +1,6 @@
-import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
 import { shellWord } from '../../engine/shell-word.ts';
-import { alertFiles } from '../../rules/files.ts';
 import { SERVICE_FOLDER } from '../default-config.ts';
 import { sudo, suggestCommand } from '../suggest-command.ts';
 import { ADDITIONS_FILE, ADDITIONS_FOLDER } from './additions.ts';
@@ -60,6 +58,10 @@ const RULES_FOLDER = '/etc/prometheus/rackwatch';
 const PASSWORD_FILE = `${RULES_FOLDER}/password`;
 const DASHBOARDS_FOLDER = '/var/lib/grafana/rackwatch';
 
+/** An earlier copy may have files that are no longer written. They are found by a line, which spares the operator's own. */
+const removeCopies = (folder: string, names: string, line: string): string =>
+  `  ${sudo}grep -rlsZ --include=${shellWord(names)} ${shellWord(line)} ${folder} | ${sudo}xargs -0r rm`;
+
 const describeProxyLogin = ({ notify, proxy }: Config): readonly string[] =>
   usesProxyLogin(listReceivers(notify), readProxy(proxy))
     ? ['! These entries contain the proxy login. Give your alertmanager.yml the mode 0640 before you add them.']
@@ -72,10 +74,6 @@ export function describeAdditions(file: string, config: Config, outcomes: Outcom
   const hasAnonymousMail = config.notify.some(({ mail }) => mail && !mail.user);
   const current = [...outcomes].flatMap(([path, outcome]) => (['removed', 'abandoned'].includes(outcome) ? [] : path));
   const password = current.find((path) => path.includes(PASSWORD_COPY));
-  // An earlier copy may have had them.
-  const unused = [...Object.keys(alertFiles), 'recording']
-    .map((name) => `${name}.yml`)
-    .filter((name) => !existsSync(join(dirname(file), 'alerts/rules', name)));
   const inFolder = (path: string) => shellWord(join(dirname(file), path));
   const install = (options: string, folder: string, pattern = '*') => {
     const command = `install -D ${options} ${inFolder(folder)}/${pattern}`;
@@ -83,10 +81,10 @@ export function describeAdditions(file: string, config: Config, outcomes: Outcom
     return sudo && !runsRackwatch(resolve(file)) ? `  sudo sh -c ${shellWord(command)}` : `  ${sudo}${command}`;
   };
   return [
-    'Prometheus: copy the rules, add these lines to prometheus.yml, and reload it.',
+    'Prometheus: copy the rules in place of any earlier copy, add these lines to prometheus.yml, and reload it.',
     `The rules only read series with the label cluster=${JSON.stringify(site.cluster)}. For the alerts of hosts.yml, give it to the node_exporter of your servers.`,
+    removeCopies(RULES_FOLDER, '*.yml', '^# Written by .rackwatch configure'),
     `  ${sudo}cp -rT ${inFolder('alerts/rules')} ${RULES_FOLDER}`,
-    ...(unused.length > 0 ? [`  (cd ${RULES_FOLDER} && ${sudo}rm -f ${unused.join(' ')})`] : []),
     ...(password ? [`  ${sudo}install -m 640 -g prometheus ${inFolder(password)} ${PASSWORD_FILE}`] : []),
     '',
     ...yamlBlock(prometheusAdditions(RULES_FOLDER, site, password && PASSWORD_FILE)),

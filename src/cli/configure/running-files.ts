@@ -29,43 +29,31 @@ function commandFor(file: string): string {
     : `rackwatch configure --config ${shellWord(file)}`;
 }
 
-/** @param isOfEarlierRelease whether `configure` has written the files before they had a digest */
-type Judge = (program: AlertingProgram, text: string, isOfEarlierRelease: boolean) => FileState;
+type Judge = (program: AlertingProgram, text: string) => FileState;
 
 async function compare(file: string, config: Config, link: AlertmanagerLink | undefined) {
   if (!link && !config.links.prometheus) return undefined;
   const record = readRecord(file);
   const clusters = [clusterLabelOf(config), record?.cluster ?? clusterLabelOf(config)];
   const kept = findDigests(record?.edited.join() ?? '');
-  const judge: Judge = (program, text, isOfEarlierRelease) => {
+  const judge: Judge = (program, text) => {
     const all = findDigests(text);
     const running = all.filter(({ cluster }) => clusters.map(hashOf).includes(cluster));
     if (all.length > 0 && running.length === 0) return 'foreign';
     const wanted = digestsOf(config, record?.key)[program];
     const isKept = kept.some((digest) => isSameDigest(digest, wanted));
-    if (all.length === 0 && !isOfEarlierRelease) return isKept ? 'unverified' : 'foreign';
+    if (all.length === 0) return isKept ? 'unverified' : 'foreign';
     if (record?.incomplete.includes(program)) return 'outdated';
     if (running.some((digest) => isSameDigest(digest, wanted))) return 'current';
     return isKept ? 'unverified' : 'outdated';
   };
   const [alerts = [], status] = await Promise.all([link?.find('Watchdog'), link?.readStatus()]);
   const watchdogs = alerts.filter(({ labels: { cluster } }) => cluster === undefined || clusters.includes(cluster));
-  const text = JSON.stringify(watchdogs);
-  const ofWatchdog = watchdogs.length > 0 ? judge('prometheus', text, configuredWatchdog.test(text)) : 'unknown';
+  const ofWatchdog = watchdogs.length > 0 ? judge('prometheus', JSON.stringify(watchdogs)) : 'unknown';
   const prometheus = await askPrometheus(config, ofWatchdog, judge);
   if (status === undefined) return { prometheus };
-  const isEarlier = ['current', 'outdated', 'unverified'].includes(prometheus) && hasEarlierRoutes(status);
-  return { prometheus, alertmanager: judge('alertmanager', status, isEarlier) };
+  return { prometheus, alertmanager: judge('alertmanager', status) };
 }
-
-/** Only the Watchdog of `configure` names receivers, which its `generatorURL` shows, or has the pages as its dashboard. */
-const configuredWatchdog = /-critical\.(\*|%2A)|"dashboard_url":"http[^"]*\/"/;
-
-/** Only `configure` writes such matchers for single severities, and only since 0.7 a route for explained alerts. */
-const hasEarlierRoutes = (status: string): boolean =>
-  /severity=~\\"(critical|warning|info)\\"/.test(status) &&
-  status.includes('RackwatchDown') &&
-  !status.includes('explained');
 
 /** After a reload, Alertmanager keeps the old Watchdog for over a minute. It may also have that of a second Prometheus. */
 async function askPrometheus({ links }: Config, ofWatchdog: FileState, judge: Judge): Promise<FileState> {
@@ -76,6 +64,5 @@ async function askPrometheus({ links }: Config, ofWatchdog: FileState, judge: Ju
   if (!rules) return ofWatchdog;
   const watchdogs = rules.filter(({ labels, name }) => name === 'Watchdog' && labels?.['component'] === 'rackwatch');
   if (watchdogs.length === 0) return ofWatchdog;
-  const text = JSON.stringify(watchdogs.map(({ annotations, query }) => ({ annotations, query })));
-  return judge('prometheus', text, configuredWatchdog.test(text) && !rules.some(({ name }) => name === 'Outage'));
+  return judge('prometheus', JSON.stringify(watchdogs.map(({ annotations }) => annotations)));
 }

@@ -4,7 +4,7 @@ import { findOwnCertificate } from '../own-certificate.ts';
 import { findOwnPassword } from '../own-login.ts';
 import { print } from '../print.ts';
 import { configureDebian } from './debian.ts';
-import { configureFolder, describeFolderUpgrade } from './folder.ts';
+import { configureFolder } from './folder.ts';
 import { listVersionNeeds } from './integrations.ts';
 import { describeDeadLinks } from './links.ts';
 import { describeProxy, listProxyNeeds, readProxy } from './proxy.ts';
@@ -18,7 +18,9 @@ export type Setup = (typeof setups)[number];
 export function writeSetup(setup: Setup, file: string, config: Config, root: string): Outcomes {
   const isShared = setup === 'existing';
   const { folder, notes, outcomes } =
-    setup === 'debian' ? configureDebian(config, root, file) : writeFolder(file, config, isShared);
+    setup === 'debian'
+      ? configureDebian(config, root, file)
+      : { folder: dirname(resolve(file)), notes: [], outcomes: configureFolder(file, config, isShared) };
   const receivers = listReceivers(config.notify);
   const proxy = readProxy(config.proxy);
   print(
@@ -33,12 +35,6 @@ export function writeSetup(setup: Setup, file: string, config: Config, root: str
     ...notes,
   );
   return outcomes;
-}
-
-function writeFolder(file: string, config: Config, isShared: boolean) {
-  const folder = dirname(resolve(file));
-  const notes = describeFolderUpgrade(file, config, isShared);
-  return { folder, notes, outcomes: configureFolder(file, config, isShared) };
 }
 
 export const hasConflict = (outcomes: Outcomes): boolean =>

@@ -5,7 +5,6 @@ import { alertFiles } from '../../rules/files.ts';
 import { renderRuleFiles } from '../../rules/render.ts';
 import { mapRules, type Rule, type RuleFile } from '../../rules/rule.ts';
 import { withMatcher } from '../../rules/scope.ts';
-import { withFrozenRecordings } from '../alerts/legacy-rules.ts';
 import { ruleSettingsOf } from '../alerts/rule-settings.ts';
 import { ownLabel } from './additions.ts';
 import { type Digest, formatDigest } from './digest.ts';
@@ -16,11 +15,7 @@ import type { Site } from './site.ts';
  * The rules for the sources of the configuration, with its limits. Their links are complete, because a webhook gets them
  * as they are.
  */
-export function listRuleFiles(
-  config: Config,
-  site: Site,
-  { hasFrozen = false, isShared = false } = {},
-): readonly RuleFile[] {
+export function listRuleFiles(config: Config, site: Site, isShared = false): readonly RuleFile[] {
   const { notify } = config;
   const { cluster, digests, grafanaUrl, url } = site;
   // An Alertmanager that only counts per integration has no `receiver_name`.
@@ -34,10 +29,9 @@ export function listRuleFiles(
     ...(rule.annotations && !grafanaUrl && { annotations: { ...rule.annotations, dashboard_url: `${url}/` } }),
   });
   const settings = { ...ruleSettingsOf(config), pages: url, runbooks: url, dashboards: grafanaUrl };
-  const files = renderRuleFiles(settings);
   const finish = (rule: Rule) =>
     withDigest(adapt(isShared ? limitToCluster(rule, cluster) : rule), digests?.prometheus);
-  return (hasFrozen ? withFrozenRecordings(files, settings) : files).map((file) =>
+  return renderRuleFiles(settings).map((file) =>
     mapRules(file, (commented) => ({ ...commented, rule: finish(commented.rule) })),
   );
 }

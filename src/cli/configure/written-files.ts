@@ -159,7 +159,7 @@ function keepCopy(path: string, folder: string): string {
   return copy;
 }
 
-/** For the checksum without the digest, whose change nobody has to take over. Earlier releases drop this key. */
+/** For the checksum without the digest, whose change nobody has to take over. */
 const contentKey = (path: string): string => `${path}#content`;
 
 function updateFile(file: GeneratedFile, before: Checksums, destination: Destination): Outcome {

@@ -76,10 +76,6 @@ export function nextSilenced(last: Hints<SilencedHint>, { elapsedMs, findings, i
   return new Map([...hints].filter(([, { ageMs, untilMs }]) => nowMs < untilMs && ageMs < timing.alert.keepSilenced));
 }
 
-/** `rules --set` gives PromQL to an alert with a limit. An alert that counts losses is not inhibited by a single loss. */
-const mayHavePromql = (fault: FaultDefinition): boolean =>
-  followsFindings(fault) || Boolean(fault.limit && fault.alert.thingLabels && !fault.check?.counter);
-
 export function nextInhibited(
   last: Hints<InhibitedHint>,
   step: {
@@ -92,7 +88,7 @@ export function nextInhibited(
   const hasReason = new Map<string, boolean>();
   for (const { alert, findings, labels } of step.series) {
     const fault = faultsByName.get(alert);
-    if (!fault || !mayHavePromql(fault)) continue;
+    if (!fault || !followsFindings(fault)) continue;
     const key = keyOf({ alert, labels });
     const reason = step.findInhibition({ fault, labels, findings: preferOwn(fault, findings) });
     hasReason.set(key, reason !== undefined);

@@ -126,9 +126,7 @@ test.each(Object.entries(cases))('the limit %s applies to its check', (name, [fa
 });
 
 test('each threshold of a check has a case', () => {
-  const names = faults
-    .filter(({ check, limit }) => check && limit && limit.kind !== 'constant')
-    .map(({ name }) => name);
+  const names = faults.filter(({ check, limit }) => check && limit).map(({ name }) => name);
   expect(names.filter((name) => !cases[name])).toEqual([]);
 });
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { createLimits } from '../../../src/checks/framework/limits.ts';
+import { createLimits, keyedLimitsOf } from '../../../src/checks/framework/limits.ts';
 import { faults } from '../../../src/checks/index.ts';
-import { readCondition, thresholdsOf, withThresholds } from '../../../src/cli/alerts/conditions.ts';
+import { readCondition, withThresholds } from '../../../src/cli/alerts/conditions.ts';
 
 const listFailing = (isWrong: (condition: string, name: string) => boolean) =>
   faults
@@ -24,7 +24,7 @@ test('that sentence does not repeat the delay, which can be changed', () => {
 test('that sentence has each default threshold once, in digits, and a ratio as a percentage', () => {
   const wrong: string[] = [];
   for (const fault of faults)
-    for (const [key, { defaultValue, kind }] of thresholdsOf(fault)) {
+    for (const [key, { defaultValue, kind }] of keyedLimitsOf(fault)) {
       const changed = withThresholds(readCondition(fault), fault, createLimits({ [key]: 0.4321 }));
       const count = changed.split(kind === 'ratio' ? '43.21 %' : '0.4321').length - 1;
       if (count !== 1) wrong.push(`${key} is ${defaultValue}: ${readCondition(fault)}`);

@@ -1,3 +1,5 @@
+import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
@@ -46,6 +48,22 @@ export function createFolder(settings: object, base = 'https://192.0.2.1') {
   const change = (values: object) => writeFileSync(file, stringify({ ...common, ...values }));
   change(settings);
   return { folder, file, change, read: (path: string) => readFileSync(join(folder, path), 'utf8') };
+}
+
+/** Writes a file and records its checksum, as the `configure` of another release would have. */
+export function addWrittenFile(folder: string, path: string, text: string): void {
+  const file = join(folder, '.checksums.json');
+  const checksums = JSON.parse(readFileSync(file, 'utf8'));
+  writeFileSync(file, JSON.stringify({ ...checksums, [path]: createHash('sha256').update(text).digest('hex') }));
+  writeFileSync(join(folder, path), text);
+}
+
+/** Runs the commands that `configure --for existing` has printed for the folder `target`, on `standIn` instead. */
+export function runCopyCommands(output: string, target: string, standIn: string): void {
+  const commands = output
+    .split('\n')
+    .filter((line) => /^ {2}(sudo|grep|cp|install) /.test(line) && line.includes(target));
+  execFileSync('sh', ['-ec', commands.join('\n').replaceAll('sudo ', '').replaceAll(target, standIn)]);
 }
 
 export const listFiles = (folder: string): readonly string[] =>

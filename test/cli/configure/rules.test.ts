@@ -1,13 +1,13 @@
-import { appendFileSync, cpSync, readdirSync, rmSync } from 'node:fs';
+import { appendFileSync, existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { parser } from '@prometheus-io/lezer-promql';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { withMatcher } from '../../../src/rules/scope.ts';
 import { commentOf } from '../../alerts/rule-files.ts';
 import { readRules, rules } from '../../alerts/shipped.ts';
-import { pathOf } from '../../released/releases.ts';
+import { temporaryFolder } from '../../support/temporary.ts';
 import { runCommand } from '../run-command.ts';
-import { createFolder } from './folder.ts';
+import { addWrittenFile, createFolder, runCopyCommands } from './folder.ts';
 
 function listSelectors(expr: string): readonly string[] {
   const selectors: string[] = [];
@@ -30,7 +30,7 @@ test('a matcher reaches each selector of all rules, and changes nothing else', (
 
 test('a new installation loads the rules of its sources, and no others', async () => {
   const { file, folder, read } = createFolder({});
-  expect((await runCommand('configure', '--config', file)).stdout).not.toContain('no longer');
+  await runCommand('configure', '--config', file);
   const names = ['ceph.yml', 'hosts.yml', 'insights.yml', 'rackwatch.yml'];
   expect(readdirSync(`${folder}/alerts/rules`)).toEqual(names);
   expect(parse(read('alerts/prometheus.yml')).rule_files).toEqual(names.map((name) => `rules/${name}`));
@@ -54,21 +54,51 @@ test('a guest only reads its cluster, whatever its name, and the series about th
   expect(others.filter((selector) => !/^(\w+:)?(prometheus|alertmanager|alerting)_/.test(selector))).toEqual([]);
 });
 
-test('an upgrade names the alerts that it drops, and keeps the old recording rules until their file is deleted', async () => {
-  const { change, file, folder, read } = createFolder({});
-  cpSync(pathOf('31d271f', 'setup'), folder, { recursive: true });
-  change({});
-  appendFileSync(`${folder}/alerts/rules/frr.yml`, '# mine\n');
-  const configure = async () => (await runCommand('configure', '--for', 'existing', '--config', file)).stdout;
-  const output = await configure();
-  expect(output).toMatch(/HAProxy: .*HaproxyNoServers/);
-  expect(output).toMatch(/node_exporter, without the label cluster below: .*HostClockFree/);
-  expect(output).toContain('! alerts/rules/frr.yml was edited and is kept, but the generated files no longer use it.');
+const RETIRED = 'alerts/rules/recording.yml';
+
+/** A folder in which an earlier release has also written a rule file that no longer exists. */
+async function createUpgradedFolder(...options: readonly string[]) {
+  const created = createFolder({});
+  const { file, folder, read } = created;
+  const configure = () => runCommand('configure', ...options, '--config', file);
   await configure();
-  const recorded = readRules(`${folder}/alerts/rules`).map(({ record }) => record);
-  const ofCeph = readRules(pathOf('31d271f', 'shipped-rules')).filter((rule) => rule.file === 'ceph.yml');
-  expect(ofCeph.filter(({ record }) => !recorded.includes(record))).toEqual([]);
-  rmSync(`${folder}/alerts/rules/recording.yml`);
-  expect(await configure()).toMatch(/rm -f bmc.yml dns.yml haproxy.yml .* recording.yml/);
+  addWrittenFile(folder, RETIRED, `${read('alerts/rules/ceph.yml').split('\n')[0]}\ngroups: []\n`);
+  const prometheus = read('alerts/prometheus.yml').replace('rule_files:\n', '$&  - rules/recording.yml\n');
+  addWrittenFile(folder, 'alerts/prometheus.yml', prometheus);
+  return { ...created, configure };
+}
+
+test('a rule file that is no longer written is removed, and no longer loaded', async () => {
+  const { configure, folder, read } = await createUpgradedFolder();
+  expect((await configure()).code).toBe(0);
+  expect(existsSync(`${folder}/${RETIRED}`)).toBe(false);
   expect(read('alerts/prometheus.yml')).not.toContain('recording.yml');
+});
+
+test('if it was edited, it is kept and reported', async () => {
+  const { configure, folder, read } = await createUpgradedFolder();
+  appendFileSync(`${folder}/${RETIRED}`, '# mine\n');
+  expect((await configure()).stdout).toContain(`! ${RETIRED} was edited and is kept`);
+  expect(read(RETIRED)).toContain('# mine');
+  expect(read('alerts/prometheus.yml')).not.toContain('recording.yml');
+});
+
+test('it stays for as long as an edited prometheus.yml loads it', async () => {
+  const { configure, folder, read } = await createUpgradedFolder();
+  appendFileSync(`${folder}/alerts/prometheus.yml`, '# mine\n');
+  expect((await configure()).stdout).toContain('Take over the changes of alerts/prometheus.yml.new');
+  expect(existsSync(`${folder}/${RETIRED}`)).toBe(true);
+  writeFileSync(`${folder}/alerts/prometheus.yml`, `${read('alerts/prometheus.yml.new')}# mine\n`);
+  await configure();
+  expect(existsSync(`${folder}/${RETIRED}`)).toBe(false);
+});
+
+test("the commands for an existing Prometheus remove its copy, and keep the operator's own files", async () => {
+  const { configure, folder, read } = await createUpgradedFolder('--for', 'existing');
+  const copy = temporaryFolder();
+  writeFileSync(`${copy}/recording.yml`, read(RETIRED));
+  writeFileSync(`${copy}/mine.yml`, 'groups: []\n');
+  await configure();
+  runCopyCommands((await configure()).stdout, '/etc/prometheus/rackwatch', copy);
+  expect(readdirSync(copy)).toEqual([...readdirSync(`${folder}/alerts/rules`), 'mine.yml'].toSorted());
 });

@@ -60,7 +60,7 @@ const check = (groups: readonly LoadedGroup[], more = {}) =>
     ({ location, suggestedLines }) => [location, ...suggestedLines],
   );
 
-test.each(allBut('recording.yml'))('names the missing file %s', (file) => {
+test.each(shipped.map(({ file }) => file))('names the missing file %s', (file) => {
   expect(check(load(inFolder, allBut(file)))).toEqual([['prometheus.yml: rule_files', `- /etc/rules/${file}`]]);
 });
 

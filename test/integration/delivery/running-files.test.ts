@@ -7,6 +7,7 @@ import { configureDebian } from '../../../src/cli/configure/debian.ts';
 import * as notify from '../../../src/config/notify.ts';
 import { listen } from '../../../src/demo/server.ts';
 import { waitAtMost } from '../../../src/engine/clock.ts';
+import { alertsFolder } from '../../alerts/shipped.ts';
 import { createDebianRoot, createFolder, receiversOf } from '../../cli/configure/folder.ts';
 import { editFile } from '../../cli/configure/installation.ts';
 import { runCommand } from '../../cli/run-command.ts';
@@ -19,9 +20,8 @@ const BOTH = 'Alertmanager and Prometheus run another configuration than rackwat
 function watchdogOf(folder: string, cluster: string) {
   const { groups } = parse(readFileSync(join(folder, 'rules/rackwatch.yml'), 'utf8'), { maxAliasCount: -1 });
   const rules = groups.flatMap((group: { rules: object[] }) => group.rules);
-  const { annotations, expr, labels } = rules.find((rule: { alert?: string }) => rule.alert === 'Watchdog');
-  const generatorURL = `/graph?g0.expr=${encodeURIComponent(expr).replaceAll('*', '%2A')}`;
-  return { labels: { ...labels, cluster, alertname: 'Watchdog' }, annotations, generatorURL, startsAt: '2026-01-01' };
+  const { annotations, labels } = rules.find((rule: { alert?: string }) => rule.alert === 'Watchdog');
+  return { labels: { ...labels, cluster, alertname: 'Watchdog' }, annotations, startsAt: '2026-01-01' };
 }
 
 /** Both programs run the files of `configure`, and only Alertmanager answers. two-commands.test.ts has the real ones. */
@@ -139,14 +139,10 @@ test('who knows the configuration and guesses the secret gets another digest', a
   expect(right[2]).not.toBe(own[2]);
 });
 
-test.each([
-  ['test/released/31d271f/setup/alerts', [BOTH]],
-  ['test/released/7193db1/setup/alerts', [BOTH]],
-  ['alerts', []],
-])('the files in %s, which have no digest, give %j', async (path, faults) => {
+test('the shipped files, which have no digest, are no fault', async () => {
   const { load, look } = await setUp();
-  load(new URL(`../../../${path}`, import.meta.url).pathname);
-  expect(await look()).toEqual(faults);
+  load(alertsFolder);
+  expect(await look()).toEqual([]);
 });
 
 test('the files of another cluster are no fault', async () => {

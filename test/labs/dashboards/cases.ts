@@ -1,5 +1,4 @@
 import { stringify } from 'yaml';
-import { writeDashboardRules } from '../../support/dashboard-rules.ts';
 
 export interface Case {
   /** Values at each minute, by series. */
@@ -8,7 +7,7 @@ export interface Case {
   readonly results: readonly (readonly [expr: string, values: Readonly<Record<string, number>>])[];
 }
 
-/** Text of a test file for promtool, with the recording rules. */
+/** Text of a test file for promtool. */
 export function toTestFile(...cases: readonly Case[]): string {
   const tests = cases.map(({ results, series }) => ({
     interval: '1m',
@@ -19,5 +18,5 @@ export function toTestFile(...cases: readonly Case[]): string {
       exp_samples: Object.entries(values).map(([labels, value]) => ({ labels, value })),
     })),
   }));
-  return stringify({ rule_files: [writeDashboardRules()], tests }, { lineWidth: 0 });
+  return stringify({ tests }, { lineWidth: 0 });
 }

@@ -3,10 +3,9 @@ import { type Case, toTestFile } from './cases.ts';
 
 const verdict = (state: string) => ({ [`rackwatch_verdict{part="cluster", state="${state}"}`]: '1x10' });
 
-const finding = (check: string, state: string, since: number, cause?: string) => ({
+const finding = (check: string, state: string, since: number) => ({
   [`rackwatch_finding{check="${check}", thing="t", name="langara", state="${state}"}`]: '1x10',
   [`rackwatch_finding_since_timestamp_seconds{check="${check}", thing="t"}`]: `${since}x10`,
-  ...(cause ? { [`rackwatch_finding_cause_info{check="${check}", thing="t", cause_check="${cause}"}`]: '1x10' } : {}),
 });
 
 /** A card of the web UI, with one finding. */
@@ -51,22 +50,6 @@ export const worstFault = (): string =>
         [queryOf('haproxy', 'State'), {}],
       ],
     },
-    shows(
-      {
-        ...finding('Old', 'degraded', 1),
-        ...finding('Effect', 'broken', 2, 'Cause'),
-        ...finding('Cause', 'broken', 1_800_000_000),
-      },
-      { '{fault="✗ langara: Cause"}': 1_800_000_000_000 },
-    ),
-    shows(
-      { ...finding('Cause', 'degraded', 1), ...finding('Effect', 'broken', 2, 'Cause') },
-      { '{fault="✗ langara: Effect"}': 2000 },
-    ),
-    shows(
-      { ...finding('Silent', 'unknown', 1), ...finding('Old', 'degraded', 2), ...finding('New', 'degraded', 3) },
-      { '{fault="△ langara: Old"}': 2000 },
-    ),
   );
 
 /** Test for promtool: without the label `cluster`, the alerts of other rules are not counted, nor are explained ones. */

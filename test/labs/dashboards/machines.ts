@@ -23,8 +23,6 @@ export function machines(): string {
   return toTestFile({
     series,
     results: [
-      ['sum by (name) (member_project_name:cpu_seconds:rate5m)', { '{name="agent"}': 0.25, '{name="back"}': 0 }],
-      ['sum by (member) (member:instances_memory_used:bytes)', { '{member="agent"}': 128, '{member="back"}': 128 }],
       [
         queryOf('instances', 'CPU against the limit'),
         { '{project="p",name="agent"}': 0.125, '{project="p",name="back"}': 0 },

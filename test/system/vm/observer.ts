@@ -1,6 +1,3 @@
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-
 import type { EventsResponse } from '../../../src/http/responses/events.ts';
 import { until } from '../../support/labs/lab.ts';
 import { startPrometheus } from '../../support/labs/prometheus.ts';
@@ -19,19 +16,8 @@ export const INSTANCE_PAGE = '/instances/default/vm1';
 /** About the window of the pages. */
 export const RATE_WINDOW_SECONDS = 60;
 
-const RULE_FILE = new URL('../../../alerts/rules/lxd.yml', import.meta.url);
-
-/** Writes the rules with a shorter window for counters, which saves four minutes of load. @returns the file */
-function shortenRates(folder: string): string {
-  const file = join(folder, 'lxd.yml');
-  const rules = readFileSync(RULE_FILE, 'utf8');
-  writeFileSync(file, rules.replaceAll(/(?<=_total(\{[^}]*\})?)\[5m\]/g, `[${RATE_WINDOW_SECONDS}s]`));
-  return file;
-}
-
-const prometheusConfig = (url: string, folder: string) => ({
-  global: { scrape_interval: '15s', scrape_timeout: '15s', evaluation_interval: '5s' },
-  rule_files: [shortenRates(folder)],
+const prometheusConfig = (url: string) => ({
+  global: { scrape_interval: '15s', scrape_timeout: '15s' },
   scrape_configs: [
     {
       job_name: 'rackwatch',
@@ -45,10 +31,10 @@ export type Observer = Awaited<ReturnType<typeof startObserver>>;
 /** Tests by name. */
 export type Cases = Readonly<Record<string, (lab: VmLab, observer: Observer) => Promise<void>>>;
 
-/** Starts `serve`, and a Prometheus with the shipped rules as its only scraper. */
-export async function startObserver({ daemon, folder, namespace, source }: VmLab) {
+/** Starts `serve`, and a Prometheus as its only scraper. */
+export async function startObserver({ daemon, namespace, source }: VmLab) {
   const rackwatch = await startRackwatch({ sources: { [daemon]: source } }, namespace);
-  const prometheus = await startPrometheus(prometheusConfig(rackwatch.url, folder));
+  const prometheus = await startPrometheus(prometheusConfig(rackwatch.url));
   const get = async (path: string) => {
     const response = await fetch(rackwatch.url + path);
     if (!response.ok) throw new Error(`${path}: ${response.status}`);

@@ -22,8 +22,9 @@ import {
 } from './observer.ts';
 
 const NO_AGENT = 'No agent is responding';
-const CPU_RULE = 'member_project_name:cpu_seconds:rate5m{name="vm1"}';
-const MEMORY_RULE = 'member:instances_memory_used:bytes';
+const CPU_TIME = 'rackwatch_instance_cpu_seconds_total{name="vm1"}';
+const CPU_USED = `rate(${CPU_TIME}[${RATE_WINDOW_SECONDS}s]) and ${CPU_TIME}`;
+const MEMORY_USED = 'rackwatch_instance_memory_used_bytes{name="vm1"}';
 
 function expectNear(actual: number | undefined, expected: number, tolerance: number): void {
   expect(Math.abs(Number(actual) - expected), `${actual}, but the guest reports ${expected}`).toBeLessThan(tolerance);
@@ -43,8 +44,8 @@ async function expectUnknownUsage({ findings, html, query }: Observer): Promise<
   expect(currentValue(page, 'Memory')).toBeUndefined();
   // The sum of the server has no other summand.
   expect(currentValue(await html('/servers/abydos'), 'CPU')).toBeUndefined();
-  expect(await query(CPU_RULE)).toEqual([]);
-  expect(await query(`${MEMORY_RULE} > 0`)).toEqual([]);
+  expect(await query(CPU_USED)).toEqual([]);
+  expect(await query(`${MEMORY_USED} > 0`)).toEqual([]);
   expect(await findings()).toEqual([]);
 }
 
@@ -59,7 +60,7 @@ export const usageCases: Cases = {
       // The native series remain, and the other rates show that there have been enough reads.
       expect(await observer.query(`${lab.daemon}_disk_read_bytes_total >= ${total}`)).toHaveLength(1);
       expect(await observer.query(`${lab.daemon}_memory_MemTotal_bytes`)).toEqual([512 * MIB]);
-      expect(await observer.query('project:network_receive_bytes:rate5m')).toHaveLength(1);
+      expect(await observer.query('sum(rate(rackwatch_instance_network_receive_bytes_total[5m]))')).toHaveLength(1);
       expect(currentValue(await observer.html(INSTANCE_PAGE), 'Network')).toBeDefined();
       expect(await observer.verdict()).toMatchObject({ state: 'ok' });
     });
@@ -75,7 +76,7 @@ export const usageCases: Cases = {
       const page = await observer.html(INSTANCE_PAGE);
       expect(page).not.toContain(NO_AGENT);
       expectNear(parseBytes(currentValue(page, 'Memory')), used, 4 * MIB);
-      expectNear((await observer.query(MEMORY_RULE))[0], used, 4 * MIB);
+      expectNear((await observer.query(MEMORY_USED))[0], used, 4 * MIB);
     });
     expect(await observer.findings()).toEqual([]);
   },
@@ -135,7 +136,7 @@ export const usageCases: Cases = {
       expectNear(shown, used, 0.05);
     };
     await waitFor(async () => expectCores(Number(currentValue(await observer.html(INSTANCE_PAGE), 'CPU'))));
-    await waitFor(async () => expectCores((await observer.query(CPU_RULE))[0]));
+    await waitFor(async () => expectCores((await observer.query(CPU_USED))[0]));
   },
 
   async 'an agent that has fallen silent is shown at once'(lab, observer) {

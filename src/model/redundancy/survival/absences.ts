@@ -27,7 +27,7 @@ export function absences(facts: FactsView, configured: ServerMembers): readonly 
   const memberOf = createMemberLookup(facts, configured);
   const all: readonly Partial<Absence>[] = [
     ...databaseServers(facts, memberOf),
-    ...gateways(facts),
+    ...preferredMembers(facts),
     ...backends(facts),
     ...findCables(facts).map(({ ifName, member, switch: name }) => ({ absent: member, switch: name, ifName })),
     ...meshLinks(facts).map(({ device, member, peerMember }) => ({ absent: peerMember, member, device })),
@@ -53,7 +53,7 @@ function databaseServers(facts: FactsView, memberOf: MemberLookup): readonly Par
  * Maps each gateway to its preferred member, because the gateway fails over while that member is offline. If the two
  * highest priorities are equal, no member is preferred.
  */
-const gateways = (facts: FactsView): readonly Partial<Absence>[] =>
+export const preferredMembers = (facts: FactsView): readonly Pick<Absence, 'absent' | 'network'>[] =>
   (knownList(facts, ovnFacts, 'gateways') ?? []).flatMap(({ candidates: [preferred, next], network }) =>
     !preferred?.member || preferred.priority === next?.priority ? [] : [{ absent: preferred.member, network }],
   );

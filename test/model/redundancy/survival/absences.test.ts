@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { survival } from '../../../../src/insights/survival.ts';
-import { type ObservedCluster, valuesOf } from '../../../insights/targets.ts';
+import { absences } from '../../../../src/model/redundancy/survival/absences.ts';
+import { type ObservedCluster, valuesOf, viewOf } from '../../../insights/targets.ts';
 
 const members = ['m1', 'm2', 'm3'];
 
@@ -58,13 +59,14 @@ const peer = (name: string, role: string, more: object = {}) => ({
   ...more,
 });
 
-/** Explained faults with their labels, without label names. */
-function explained(observed: ObservedCluster): readonly string[] {
-  const found = [...valuesOf(survival, observed).keys()].filter((line) => line.startsWith('rackwatch_absence_info'));
-  return found.map((line) =>
-    [...line.matchAll(/(\w+)="([^"]*)"/g)].map(([, name, value]) => `${name}=${value}`).join(' '),
+/** Explained faults with the labels that they have. */
+const explained = (observed: ObservedCluster): readonly string[] =>
+  absences(viewOf(observed), {}).map((labels) =>
+    Object.entries(labels)
+      .filter(([, value]) => value !== '')
+      .map(([name, value]) => `${name}=${value}`)
+      .join(' '),
   );
-}
 
 test('a direct link between members belongs to the one with the same network', () => {
   expect(explained({ lxd: lxd() })).toEqual([
@@ -160,5 +162,9 @@ test('OVN on a member: database servers, its own gateways, and backends', () => 
     'absent=m1 server=10.0.0.1:6641',
     'absent=m2 network=n1',
     'absent=m3 network=n1 backend=10.3.0.1:443',
+  ]);
+  const series = [...valuesOf(survival, { ...observed, ovn: [{ target: 'ovn', facts: ovn }] }).keys()];
+  expect(series.filter((line) => line.startsWith('rackwatch_absence_info'))).toEqual([
+    'rackwatch_absence_info{absent="m2",network="n1"}',
   ]);
 });
