@@ -1,4 +1,5 @@
 import type { Logger } from 'pino';
+import { isDashboardUsed } from './checks/framework/dashboard-sources.ts';
 import { configuredSources } from './config/load.ts';
 import { keysOfStart, Reloader, type ReloadOptions } from './config/reloader.ts';
 import type { Config } from './config/schema.ts';
@@ -202,12 +203,11 @@ export class App {
     return this.#pool.readAfresh(freshSources);
   }
 
-  /** Dashboard UIDs by kind of thing, as declared by the sources. */
+  /** Dashboard UIDs by kind of thing, as declared by the sources, without those that `configure` does not write. */
   get dashboards(): Readonly<Record<string, string>> {
-    return Object.assign(
-      { finding: 'rackwatch-cluster' },
-      ...this.#options.sources.map(({ profile }) => profile.dashboards),
-    );
+    const declared = this.#options.sources.flatMap(({ profile }) => Object.entries(profile.dashboards ?? {}));
+    const written = declared.filter(([, uid]) => isDashboardUsed(uid, this.config.sources));
+    return { finding: 'rackwatch-cluster', ...Object.fromEntries(written) };
   }
 
   /** What the pages show: the last result, and the past. */

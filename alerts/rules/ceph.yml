@@ -180,7 +180,7 @@ groups:
             No MDS has a rank of {{ $labels.filesystem }}, and all its clients hang. ceph fs status shows the state of each
             MDS. Start an MDS daemon on a member.
           runbook_url: /runbooks/CephFilesystemDown.md
-          dashboard_url: /d/rackwatch-ceph
+          dashboard_url: /d/rackwatch-storage
           dashboard_panel: "66429" # File systems
           verdict: *ceph-verdict
           last_seen: *ceph-last_seen
@@ -439,7 +439,7 @@ groups:
             Ceph copies its data to other OSDs. The log of the OSD and dmesg on
             {{ or $labels.member "its host" }} show whether the disk or only the process has failed.
           runbook_url: /runbooks/CephOsdDown.md
-          dashboard_url: /d/rackwatch-ceph
+          dashboard_url: /d/rackwatch-storage
           dashboard_panel: "43945" # OSDs
           verdict: *ceph-verdict
           last_seen: *ceph-last_seen
@@ -466,7 +466,7 @@ groups:
             times within half an hour. Possible causes are a hanging disk, a link with packet loss, or too little memory. Read
             the log of the OSD and dmesg there. ceph osd out {{ $labels.osd }} removes it from the cluster.
           runbook_url: /runbooks/CephOsdFlapping.md
-          dashboard_url: /d/rackwatch-ceph
+          dashboard_url: /d/rackwatch-storage
           dashboard_panel: "43945" # OSDs
           verdict: *ceph-verdict
           last_seen: *ceph-last_seen
@@ -576,7 +576,7 @@ groups:
             {{ .Labels.pool }}{{ end }}.{{ end }}
             The disk may be failing: smartctl -a, and ceph device ls-by-host {{ $labels.member }}.
           runbook_url: /runbooks/CephOsdSlow.md
-          dashboard_url: /d/rackwatch-ceph
+          dashboard_url: /d/rackwatch-storage
           dashboard_panel: "50295" # Commit latency by OSD
           verdict: *ceph-verdict
           last_seen: *ceph-last_seen

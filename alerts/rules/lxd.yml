@@ -327,7 +327,7 @@ groups:
             hang at their next read, or do not start. Look for the reason in lxc (or incus) warning list, and in the log of
             the server.
           runbook_url: /runbooks/StoragePoolUnavailable.md
-          dashboard_url: /d/rackwatch-storage
+          dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "11430" # Storage pools
           verdict: *lxd-verdict
           last_seen: *lxd-last_seen
@@ -380,7 +380,7 @@ groups:
             its space or inodes. When it is full, new volumes and snapshots fail, and so do writes to thin volumes. Run lxc
             (or incus) storage info {{ $labels.pool }} on that server.
           runbook_url: /runbooks/StoragePoolNearlyFull.md
-          dashboard_url: /d/rackwatch-storage
+          dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "99688" # Storage pools over time
           verdict: *lxd-verdict
           last_seen: *lxd-last_seen
@@ -406,7 +406,7 @@ groups:
             its space or inodes. Its instances hang, or will at their next write. Delete snapshots or enlarge the pool now,
             and check lxc (or incus) storage info {{ $labels.pool }} on that server.
           runbook_url: /runbooks/StoragePoolFull.md
-          dashboard_url: /d/rackwatch-storage
+          dashboard_url: /d/rackwatch-cluster
           dashboard_panel: "99688" # Storage pools over time
           verdict: *lxd-verdict
           last_seen: *lxd-last_seen

@@ -3,6 +3,7 @@ import * as health from './cluster/health.ts';
 import * as load from './cluster/load.ts';
 import * as nextFailure from './cluster/next-failure.ts';
 import * as services from './cluster/services.ts';
+import * as pools from './cluster/storage-pools.ts';
 import { cephHealth, clusterState, instancesDown, stateByPart, transitPeers } from './kit/common-panels.ts';
 import { defineDashboard } from './kit/dashboard.ts';
 import { alertTable, type FaultScope, faultRow } from './kit/findings.ts';
@@ -10,6 +11,7 @@ import { collapsed, line, row, top } from './kit/layout.ts';
 import { job, membersOf } from './kit/shared.ts';
 import * as ceph from './overview/ceph.ts';
 import { cpu, memory } from './overview/servers.ts';
+import { physicalDrives } from './storage/drives.ts';
 
 const faults: FaultScope = { subjects: 'the cluster', members: 'selected' };
 
@@ -33,6 +35,11 @@ export const cluster = defineDashboard({
     row('Impact of the next failure', line(9, [nextFailure.redundancy, 14], nextFailure.lossOfServer)),
     row('Busiest instances', line(8, load.topCpu, load.topTraffic)),
     faultRow(faults, line(7, alertTable(), members.operationsInProgress)),
+    collapsed(
+      'Storage pools and drives',
+      line(8, pools.storagePools, pools.usage('Storage pools over time', pools.selected)),
+      line(10, physicalDrives),
+    ),
     collapsed(
       'Ceph, routing and services',
       line(3, health.unreachableTargets, cephHealth('Ceph'), transitPeers),

@@ -1,4 +1,3 @@
-import { ceph } from './ceph.ts';
 import { cluster } from './cluster.ts';
 import { dns } from './dns.ts';
 import { fleet } from './fleet.ts';
@@ -16,9 +15,8 @@ import { server } from './server.ts';
 import { storage } from './storage.ts';
 import { switchDashboard } from './switch.ts';
 
-/** Each key is the name of the generated JSON file. */
+/** By the name in their UID. */
 export const dashboards = {
-  ceph,
   cluster,
   dns,
   fleet,

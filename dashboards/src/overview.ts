@@ -1,4 +1,5 @@
 import type { OptionalRow } from '../../src/cli/configure/overview-rows.ts';
+import * as pools from './cluster/storage-pools.ts';
 import * as busiest from './instances/top.ts';
 import { clusterState, stateByPart } from './kit/common-panels.ts';
 import { defineDashboard } from './kit/dashboard.ts';
@@ -16,7 +17,6 @@ import * as hardware from './overview/hardware.ts';
 import { cpu, load, memory } from './overview/servers.ts';
 import * as services from './overview/services.ts';
 import * as traffic from './overview/traffic.ts';
-import * as pools from './storage/local-pools.ts';
 
 const partStates = stat({
   title: 'Parts',

@@ -7,7 +7,7 @@ import * as ceph from './overview/ceph.ts';
 import * as capacity from './storage/capacity.ts';
 import { physicalDrives } from './storage/drives.ts';
 import * as health from './storage/health.ts';
-import * as localPools from './storage/local-pools.ts';
+import * as performance from './storage/performance.ts';
 import * as recovery from './storage/recovery.ts';
 import { ofClass, ofPool } from './storage/selectors.ts';
 
@@ -15,10 +15,10 @@ const faults: FaultScope = { subjects: 'storage', part: 'storage' };
 
 export const storage = defineDashboard({
   name: 'storage',
-  description: 'Ceph and the storage pools of LXD or Incus: faults, capacity and recovery.',
+  description: 'Health, performance, capacity and recovery of Ceph.',
   variables: [
-    variable('device_class', 'Class', 'rackwatch_ceph_device_class_used_ratio'),
-    variable('pool', 'Pool', '(rackwatch_ceph_pool_used_bytes|lxd_storage_pool_up|incus_storage_pool_up)'),
+    variable('device_class', 'Class', '(rackwatch_ceph_device_class_used_ratio|rackwatch_ceph_osd_up)'),
+    variable('pool', 'Pool', '(rackwatch_ceph_pool_used_bytes|rackwatch_ceph_pool_operations_total)'),
   ],
   rows: [
     top(
@@ -31,13 +31,11 @@ export const storage = defineDashboard({
         health.pgsNotClean,
         capacity.rawUsed,
       ),
+      line(7, ceph.iops(ofPool), ceph.throughput(ofPool), ceph.latency(ofClass)),
       line(9, [ceph.capacity('Usage by class', ofClass), 7], [capacity.usageByOsd, 10], health.osdStates),
-      line(7, [capacity.pools, 18], ceph.latency(ofClass)),
     ),
-    row(
-      'Storage pools of LXD or Incus',
-      line(8, localPools.storagePools, localPools.usage('Storage pools over time', ofPool)),
-    ),
+    row('Pools', line(7, capacity.pools)),
+    row('OSDs', line(9, [performance.osds, 14], performance.commitLatencyByOsd)),
     faultRow(
       faults,
       line(6, [health.healthChecks, 8], [health.flags, 4], health.daemonsWithSlowOperations, [
@@ -45,6 +43,7 @@ export const storage = defineDashboard({
         4,
       ]),
     ),
+    collapsed('I/O by pool and instance', line(8, performance.iopsByPool, performance.topIops, performance.topLatency)),
     collapsed('Drives', line(10, physicalDrives)),
     collapsed(
       'Recovery',
@@ -55,5 +54,6 @@ export const storage = defineDashboard({
       line(3, health.managerData, health.spareMonitors),
       line(8, health.monitors, health.lossOfOsd),
     ),
+    collapsed('File systems and versions', line(5, [performance.fileSystems, 7], performance.versions)),
   ],
 });

@@ -1,5 +1,6 @@
 import { hasFindings, identityOf } from '../checks/framework/alert-series.ts';
-import type { FaultDefinition } from '../checks/framework/definition.ts';
+import { sourcesOfDashboard } from '../checks/framework/dashboard-sources.ts';
+import type { AlertDefinition, FaultDefinition } from '../checks/framework/definition.ts';
 import { heldPeriods, utcOffset } from '../checks/framework/recordings.ts';
 import { cluster, type RenderContext, render, template } from '../checks/framework/template.ts';
 import { ofOutage, outage } from '../checks/watching/outage.ts';
@@ -17,6 +18,8 @@ export interface AnnotationSettings extends Links {
   readonly pages?: string | undefined;
   /** `lxc` or `incus`. Without it, commands name both. */
   readonly client?: string | undefined;
+  /** Takes names of sources, or of anything else. False only if they include sources, and none is configured. */
+  readonly isUsed?: (names: readonly string[]) => boolean;
 }
 
 interface AlertContext extends RenderContext {
@@ -26,13 +29,14 @@ interface AlertContext extends RenderContext {
 
 export function renderAnnotations(
   fault: FaultDefinition,
-  { client = '$&', dashboards, pages, runbooks = '' }: AnnotationSettings,
+  settings: AnnotationSettings,
   context: AlertContext,
 ): Readonly<Record<string, string>> {
+  const { client = '$&', dashboards, pages, runbooks = '' } = settings;
   const { alert } = fault;
   const isOutage = fault === outage;
   const runbook = isOutage ? ofOutage('{{ .Labels.check }}{{ else }}Outage').render(context) : fault.name;
-  const [uid, title] = alert.dashboard;
+  const [uid, title] = dashboardOf(fault, settings);
   const panel = title === undefined ? undefined : String(panelId(title));
   const description = renderText(fault, 'description', context).replaceAll(/lxc\s\(or\sincus\)/g, client);
   return {
@@ -49,6 +53,13 @@ export function renderAnnotations(
     ...((isOutage || hasFindings(fault)) && { end_reason: renderEndReason(fault, context) }),
   };
 }
+
+/** An alert can fire without the sources of its dashboard, which `configure` then does not write. */
+export const dashboardOf = (
+  { alert }: FaultDefinition,
+  { isUsed = () => true }: AnnotationSettings,
+): AlertDefinition['dashboard'] =>
+  isUsed(sourcesOfDashboard(alert.dashboard[0])) ? alert.dashboard : ['rackwatch-overview'];
 
 /**
  * A template pipeline that queries the series with the alert's name and identity. If the name comes from a label, all

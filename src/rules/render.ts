@@ -9,7 +9,7 @@ import { faults } from '../checks/index.ts';
 import { explainedAlerts } from '../checks/watching/outage.ts';
 import { prometheusDuration } from '../engine/units.ts';
 import { timing } from '../model/timing.ts';
-import { type AnnotationSettings, renderAnnotations } from './annotations.ts';
+import { type AnnotationSettings, dashboardOf, renderAnnotations } from './annotations.ts';
 import { alertFiles, type RecordingFile } from './files.ts';
 import { selectFindings } from './finding-rules.ts';
 import { type CommentedGroup, type CommentedRule, groupsOf, type Rule, type RuleFile } from './rule.ts';
@@ -17,8 +17,6 @@ import { type CommentedGroup, type CommentedRule, groupsOf, type Rule, type Rule
 export interface RuleSettings extends AnnotationSettings {
   readonly limits?: Limits;
   readonly clusterLabel?: string | undefined;
-  /** Takes names of sources, or of anything else. False only if they include sources, and none is configured. */
-  readonly isUsed?: (names: readonly string[]) => boolean;
   /** False if no BMC is read with `/probe`. */
   readonly hasFleet?: boolean;
 }
@@ -112,7 +110,7 @@ function renderAlert(fault: FaultDefinition, settings: RuleSettings, fileContext
     notes: {
       for: delay === alert.for?.[0] ? alert.for?.[1] : undefined,
       keep_firing_for: keepFiringReason,
-      dashboard_panel: alert.dashboard[1],
+      dashboard_panel: dashboardOf(fault, settings)[1],
     },
     rule: {
       alert: name,

@@ -35,7 +35,6 @@ const dashboards = [
     'rackwatch-maintenance',
     'rackwatch-self',
     'rackwatch-switch',
-    'rackwatch-ceph',
   ],
 ];
 

@@ -87,7 +87,7 @@ export interface BuiltDashboard {
   readonly annotations: { readonly list: readonly { readonly name: string; readonly expr?: string }[] };
 }
 
-/** Pairs of file name without `.json`, and dashboard in Grafana's format. */
+/** Pairs of the name in the UID, and dashboard in Grafana's format. */
 export const built = Object.entries(JSON.parse(JSON.stringify(dashboards)) as Record<string, BuiltDashboard>);
 
 /** Panels that are visible when the dashboard opens, except row headers. */

@@ -27,8 +27,8 @@ const ofRackwatch = (query: string): string => `rackwatch / ${query}`;
 /** Queries without data on a healthy rack. For example, no pool has a quota. */
 export const emptyColumns: readonly string[] = [
   // Only samples of Ceph and IncusOS have a time, and the demo has neither.
-  'rackwatch / Ceph and pools: Physical drives G',
-  ...['rackwatch / Ceph and pools: Pools F', 'rackwatch / Ceph and pools: Pools H'],
+  ...['Ceph', 'Cluster'].map((name) => ofRackwatch(`${name}: Physical drives G`)),
+  ...['rackwatch / Ceph: Pools F', 'rackwatch / Ceph: Pools H'],
   // Only during a fault, with a state file, or with node_exporter.
   ...['B', 'C', 'D', 'E'].map((query) => `rackwatch / Exporter: Errors of the process ${query}`),
   ...['rackwatch / Instance: OOM kills and crashes B', 'rackwatch / OVN and links: Tracked connections B'],
@@ -37,7 +37,7 @@ export const emptyColumns: readonly string[] = [
   ...['Overview: CPU B', 'Cluster: CPU by member B', 'Servers: CPU C'].map(ofRackwatch),
   ...['Overview: RAM B', 'Cluster: Memory by member B', 'Servers: Memory C'].map(ofRackwatch),
   ...['Overview', 'Instances'].map((name) => ofRackwatch(`${name}: Top instances by disk B`)),
-  ...['Overview', 'Ceph and pools', 'Ceph I/O'].map((name) => ofRackwatch(`${name}: Latency B`)),
+  ...['Overview', 'Ceph'].map((name) => ofRackwatch(`${name}: Latency B`)),
   // The simulated BMCs report RPM, no work is planned, and the instance has only a root disk.
   ...['Overview: Fans B', 'Servers: Fans B', 'Hardware: Fans B', 'Maintenance: Phases B'].map(ofRackwatch),
   ...['Instance: File systems B', 'Instance: File systems C'].map(ofRackwatch),
@@ -65,10 +65,6 @@ export const emptyWithOneValue: readonly string[] = [
   'rackwatch / OVN and links: Networks F',
   'rackwatch / OVN and links: Networks G',
   'rackwatch / OVN and links: Path to the internet C',
-  'rackwatch / Ceph and pools: Storage pools A',
-  'rackwatch / Ceph and pools: Storage pools B',
-  'rackwatch / Ceph and pools: Storage pools C',
-  'rackwatch / Ceph and pools: Storage pools over time A',
   'rackwatch / Exporter: Dropped series and samples B',
   'rackwatch / Exporter: Dropped series and samples C',
   'rackwatch / Exporter: Dropped series and samples D',

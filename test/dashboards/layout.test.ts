@@ -42,7 +42,7 @@ describe.each(built)('%s', (name, dashboard) => {
 
   test('starts with the state, and has several graphs on the first screen', () => {
     const firstLine = titlesOf(open.filter(({ gridPos }) => gridPos.y === 0));
-    expect(firstLine).toContain({ ceph: 'Health', fleet: 'Broken', maintenance: 'In maintenance' }[name] ?? 'State');
+    expect(firstLine).toContain({ fleet: 'Broken', maintenance: 'In maintenance' }[name] ?? 'State');
     const visible = open.filter(({ gridPos }) => gridPos.y + gridPos.h <= FIRST_SCREEN + 1);
     expect(visible.filter(({ type }) => /timeseries|timeline/.test(type)).length).toBeGreaterThanOrEqual(2);
   });

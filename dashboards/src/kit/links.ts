@@ -7,7 +7,7 @@ const inHeader = {
   instance: 'Instance',
   server: 'Servers',
   hardware: 'Hardware',
-  storage: 'Ceph and pools',
+  storage: 'Ceph',
   network: 'OVN and links',
   routing: 'BGP',
 } as const;
@@ -15,7 +15,6 @@ const inHeader = {
 /** The UID of a dashboard is `rackwatch-<name>`. */
 export const titles = {
   ...inHeader,
-  ceph: 'Ceph I/O',
   cluster: 'Cluster',
   dns: 'DNS',
   fleet: 'Fleet',

@@ -5,7 +5,7 @@ import type { DashboardName } from './links.ts';
 export const parts: readonly { part: string; title: string; dashboards: readonly DashboardName[] }[] = [
   { part: 'members', title: 'Members', dashboards: ['cluster'] },
   { part: 'hardware', title: 'Hardware', dashboards: ['hardware'] },
-  { part: 'storage', title: 'Storage', dashboards: ['storage'] },
+  { part: 'storage', title: 'Storage', dashboards: ['storage', 'cluster'] },
   { part: 'network', title: 'Network', dashboards: ['network'] },
   { part: 'routing', title: 'Routing', dashboards: ['routing'] },
   { part: 'instances', title: 'Instances', dashboards: ['instances'] },

@@ -27,7 +27,7 @@ export const capacity = (title: string, classes: string): PanelDefinition =>
   });
 
 const clientGraph = (family: string, pools: string) => ({
-  next: 'ceph' as const,
+  next: 'storage' as const,
   queries: {
     '{{operation}}': `sum by (operation) (max by (pool, operation) (rate(${family}{${pools}}[$__rate_interval])))`,
   },
@@ -59,7 +59,7 @@ export function latency(classes: string): PanelDefinition {
     title: 'Latency',
     description:
       'Mean duration of operations by device class, including the time in the queue. Without the performance counters of the OSDs, their commit latency.',
-    next: 'ceph',
+    next: 'storage',
     queries: {
       '{{device_class}} {{operation}}': `${sumOf('sum')} / (${sumOf('count')} > 0)`,
       '{{device_class}} commit': `avg by (device_class) (rackwatch_ceph_osd_commit_latency_seconds{${classes}}) unless on() ${operations('count')}`,

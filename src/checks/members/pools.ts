@@ -75,7 +75,7 @@ const storagePoolUnavailable = defineFault({
       hang at their next read, or do not start. Look for the reason in lxc (or incus) warning list, and in the log of
       the server.
     `,
-    dashboard: ['rackwatch-storage', 'Storage pools'],
+    dashboard: ['rackwatch-cluster', 'Storage pools'],
   },
 });
 
@@ -141,7 +141,7 @@ const storagePoolNearlyFull = defineFault({
       its space or inodes. When it is full, new volumes and snapshots fail, and so do writes to thin volumes. Run lxc
       (or incus) storage info {{ $labels.pool }} on that server.
     `,
-    dashboard: ['rackwatch-storage', 'Storage pools over time'],
+    dashboard: ['rackwatch-cluster', 'Storage pools over time'],
   },
 });
 
@@ -219,7 +219,7 @@ const storagePoolFull = defineFault({
       its space or inodes. Its instances hang, or will at their next write. Delete snapshots or enlarge the pool now,
       and check lxc (or incus) storage info {{ $labels.pool }} on that server.
     `,
-    dashboard: ['rackwatch-storage', 'Storage pools over time'],
+    dashboard: ['rackwatch-cluster', 'Storage pools over time'],
   },
 });
 

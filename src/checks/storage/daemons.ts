@@ -203,7 +203,7 @@ const cephFilesystemDown = defineFault({
       No MDS has a rank of {{ $labels.filesystem }}, and all its clients hang. ceph fs status shows the state of each
       MDS. Start an MDS daemon on a member.
     `,
-    dashboard: ['rackwatch-ceph', 'File systems'],
+    dashboard: ['rackwatch-storage', 'File systems'],
   },
 });
 

@@ -129,7 +129,7 @@ const cephOsdSlow = defineFault({
       {{ .Labels.pool }}{{ end }}.{{ end }}
       The disk may be failing: smartctl -a, and ceph device ls-by-host {{ $labels.member }}.
     `,
-    dashboard: ['rackwatch-ceph', 'Commit latency by OSD'],
+    dashboard: ['rackwatch-storage', 'Commit latency by OSD'],
   },
 });
 

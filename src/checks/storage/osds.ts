@@ -73,7 +73,7 @@ const cephOsdDown = defineFault({
       Ceph copies its data to other OSDs. The log of the OSD and dmesg on
       {{ or $labels.member "its host" }} show whether the disk or only the process has failed.
     `,
-    dashboard: ['rackwatch-ceph', 'OSDs'],
+    dashboard: ['rackwatch-storage', 'OSDs'],
   },
 });
 
@@ -139,7 +139,7 @@ const cephOsdFlapping = defineFault({
       times within half an hour. Possible causes are a hanging disk, a link with packet loss, or too little memory. Read
       the log of the OSD and dmesg there. ceph osd out {{ $labels.osd }} removes it from the cluster.
     `,
-    dashboard: ['rackwatch-ceph', 'OSDs'],
+    dashboard: ['rackwatch-storage', 'OSDs'],
   },
 });
 

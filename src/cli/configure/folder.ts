@@ -4,7 +4,7 @@ import type { Config } from '../../config/schema.ts';
 import { ownLabel, renderAdditions } from './additions.ts';
 import { renderAlertmanager } from './alertmanager.ts';
 import { renderCompose } from './compose.ts';
-import { renderGrafana } from './grafana.ts';
+import { isDashboard, renderGrafana } from './grafana.ts';
 import { renderLogin, renderPrometheus } from './prometheus.ts';
 import { listReceivers } from './receivers.ts';
 import { renderRules } from './rules.ts';
@@ -51,12 +51,13 @@ export function configureFolder(configFile: string, config: Config, isShared = f
     ...renderAlertmanager(receivers, site, { folder: ALERTMANAGER_FOLDER }).files,
     renderAdditions(receivers, site),
   ];
+  const location = { folder, checksumFile: CHECKSUM_FILE };
   const files = [
     ...alertFiles.map((alertFile) => ({ ...alertFile, path: `alerts/${alertFile.path}` })),
-    ...renderGrafana(config, site),
+    ...renderGrafana(config, site, location),
     renderCompose({ file, config, site, group }),
   ];
-  const outcomes = writeFiles(files, { folder, checksumFile: CHECKSUM_FILE, group });
+  const outcomes = writeFiles(files, { ...location, group, isAlwaysRemoved: isDashboard });
   recordOutcomes(config, file, outcomes);
   return outcomes;
 }

@@ -99,8 +99,9 @@ export function describeAdditions(file: string, config: Config, outcomes: Outcom
       ? ['! mail without a user inherits the smtp_auth_ keys of your global section: move them to your own receivers.']
       : []),
     '',
-    'Grafana: copy the dashboards, save these lines as /etc/grafana/provisioning/dashboards/rackwatch.yml, and restart it.',
+    'Grafana: copy the dashboards in place of any earlier copy, save these lines as /etc/grafana/provisioning/dashboards/rackwatch.yml, and restart it.',
     'The dashboards use your default data source, and have a menu for the others.',
+    removeCopies(DASHBOARDS_FOLDER, '*.json', '^  "uid": "rackwatch-'),
     install(`-m 644 -t ${DASHBOARDS_FOLDER}`, 'dashboards', '*.json'),
     '',
     ...yamlBlock(grafanaAdditions(DASHBOARDS_FOLDER)),

@@ -27,6 +27,8 @@ export interface Destination extends ChecksumLocation {
   readonly group: number;
   /** Whether a file that rackwatch has not written may be replaced. A copy of it is kept. */
   readonly isReplaceable?: (path: string) => boolean;
+  /** Whether an unedited file that is no longer generated must go, even if an edited one names it. */
+  readonly isAlwaysRemoved?: (path: string) => boolean;
 }
 
 /**
@@ -59,7 +61,8 @@ export function writeFiles(wanted: readonly GeneratedFile[], destination: Destin
   const outcomes = new Map<string, Outcome>(moveUnreadableAside(destination).map((path) => [path, 'unreadable']));
   const before = readChecksums(destination);
   const editedTexts = listEdited(wanted, destination).map(({ path }) => readFileSync(join(folder, path), 'utf8'));
-  const isInUse = (path: string) => editedTexts.some((text) => referenceTo(path).test(text));
+  const isInUse = (path: string) =>
+    !destination.isAlwaysRemoved?.(path) && editedTexts.some((text) => referenceTo(path).test(text));
   const files = wanted
     .filter(({ isSecret, path }) => isSecret && basename(dirname(path)) === 'secrets')
     .reduce((list, secret) => rename(list, secret.path, choosePath(secret, { before, folder, isInUse })), wanted);

@@ -31,8 +31,8 @@ export const ceph = defineSource({
       exporters.some(({ up }) => !up) ||
       (mons?.mons ?? []).some(({ hasTimedOut }) => hasTimedOut),
     dashboards: {
-      osd: 'rackwatch-ceph',
-      mds: 'rackwatch-ceph',
+      osd: 'rackwatch-storage',
+      mds: 'rackwatch-storage',
       monitor: 'rackwatch-storage',
       manager: 'rackwatch-storage',
     },

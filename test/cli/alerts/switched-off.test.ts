@@ -78,7 +78,7 @@ test('lists missing sources with their alerts and panels, but not the alternativ
   );
   const [ceph, , bmc] = found;
   expect(ceph?.alerts).toEqual(expect.arrayContaining(['CephOsdDown', 'CephPoolFillingUp']));
-  expect(ceph?.panels['Ceph and pools']).toBeGreaterThan(5);
+  expect(ceph?.panels['Ceph']).toBeGreaterThan(5);
   expect(bmc?.alerts).toContain('BmcPsuFailed');
   expect(bmc?.panels['Hardware']).toBeGreaterThan(5);
   const [lxd] = withoutAny('sources: { ceph: { managers: ["http://127.0.0.1:1"] } }');

@@ -1,15 +1,10 @@
-import { steps, upOrDown, yesIsGood } from './kit/colors.ts';
-import { cephHealth } from './kit/common-panels.ts';
-import { defineDashboard } from './kit/dashboard.ts';
-import { collapsed, line, row, top } from './kit/layout.ts';
-import { bars, graph } from './kit/panels.ts';
-import { job, memberColumn, variable } from './kit/shared.ts';
-import { table } from './kit/table.ts';
-import * as shared from './overview/ceph.ts';
-import { osdsDown, slowOperations } from './storage/health.ts';
-import { ofClass, ofPool, usedSteps } from './storage/selectors.ts';
+import { steps, upOrDown, yesIsGood } from '../kit/colors.ts';
+import { bars, graph } from '../kit/panels.ts';
+import { job, memberColumn } from '../kit/shared.ts';
+import { table } from '../kit/table.ts';
+import { ofClass, ofPool, usedSteps } from './selectors.ts';
 
-const osds = table({
+export const osds = table({
   title: 'OSDs',
   description:
     'State and usage of each OSD. An OSD that is “in” receives data. Usage and placement groups require metrics from managers, ceph-exporter or monitors; `rackwatch doctor` lists missing metrics.',
@@ -33,7 +28,7 @@ const osds = table({
   sortBy: { title: 'Up' },
 });
 
-const fileSystems = table({
+export const fileSystems = table({
   title: 'File systems',
   needs: 'CephFS',
   description: 'Number of active MDS ranks. A file system with 0 ranks is down.',
@@ -44,7 +39,7 @@ const fileSystems = table({
   ],
 });
 
-const versions = table({
+export const versions = table({
   title: 'Versions',
   description: 'Number of daemons by version. Several versions mean that an upgrade is in progress or incomplete.',
   queries: [`sum by (version) (max by (kind, version) (rackwatch_ceph_daemons{${job}}))`],
@@ -59,7 +54,7 @@ const ofImage = `${ofPool}, name!=""`;
 const perImage = (part: 'sum' | 'count') =>
   `max by (pool, image, project, name, operation) (rate(rackwatch_ceph_rbd_latency_seconds_${part}{${ofImage}}[5m]))`;
 
-const commitLatencyByOsd = graph({
+export const commitLatencyByOsd = graph({
   title: 'Commit latency by OSD',
   table: true,
   description: 'Time to commit a write to disk, as reported by the OSD. It often increases before a disk fails.',
@@ -69,7 +64,7 @@ const commitLatencyByOsd = graph({
   unit: 's',
 });
 
-const topLatency = bars({
+export const topLatency = bars({
   title: 'Top instances by latency',
   description: 'Mean duration of RBD operations, for the ten slowest instances.',
   queries: { '{{project}}/{{name}} {{operation}}': `topk(10, ${perImage('sum')} / (${perImage('count')} > 0))` },
@@ -77,7 +72,7 @@ const topLatency = bars({
   needs: 'pools in rbd_stats_pools of Ceph',
 });
 
-const topIops = bars({
+export const topIops = bars({
   title: 'Top instances by IOPS',
   description: 'RBD operations per second, for the ten busiest instances.',
   queries: {
@@ -87,7 +82,7 @@ const topIops = bars({
   needs: 'pools in rbd_stats_pools of Ceph',
 });
 
-const iopsByPool = graph({
+export const iopsByPool = graph({
   title: 'IOPS by pool',
   description: 'Operations per second of clients by pool.',
   table: true,
@@ -95,24 +90,4 @@ const iopsByPool = graph({
     '{{pool}} {{operation}}': `max by (pool, operation) (rate(rackwatch_ceph_pool_operations_total{${ofPool}}[$__rate_interval]))`,
   },
   unit: 'iops',
-});
-
-/** Performance of Ceph. The dashboard `storage` shows its health. */
-export const ceph = defineDashboard({
-  name: 'ceph',
-  description: 'Performance of Ceph: client operations, daemons, and causes of high latency.',
-  variables: [
-    variable('device_class', 'Class', 'rackwatch_ceph_osd_up'),
-    variable('pool', 'Pool', 'rackwatch_ceph_pool_operations_total'),
-  ],
-  rows: [
-    top(
-      line(3, cephHealth('Health'), { ...osdsDown, details: 'OSDs' }, { ...slowOperations, next: 'storage' }),
-      line(7, shared.iops(ofPool), shared.throughput(ofPool), shared.latency(ofClass)),
-      line(8, iopsByPool, commitLatencyByOsd),
-    ),
-    row('OSDs', line(9, osds)),
-    collapsed('Instances', line(8, topIops, topLatency)),
-    collapsed('File systems and versions', line(5, [fileSystems, 7], versions)),
-  ],
 });

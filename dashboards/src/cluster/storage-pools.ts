@@ -1,20 +1,21 @@
 import { upOrDown } from '../kit/colors.ts';
 import type { PanelDefinition } from '../kit/definition.ts';
 import { graph } from '../kit/panels.ts';
-import { memberColumn } from '../kit/shared.ts';
+import { job, memberColumn, memberOrNone } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
-import { ofPool, usedSteps } from './selectors.ts';
+import { usedSteps } from '../storage/selectors.ts';
 
-const poolMetric = (family: string, pools = ofPool): string =>
+/** Only local pools have the label `member`. */
+export const selected = `${job}, ${memberOrNone}`;
+
+const poolMetric = (family: string, pools = selected): string =>
   `max by (pool, member, driver) ({__name__=~"(lxd|incus)_storage_pool_${family}", ${pools}})`;
 const usedRatio = (pools: string): string => `${poolMetric('used_bytes', pools)} / ${poolMetric('size_bytes', pools)}`;
-
-// Local pools have the label `member`.
 
 export const storagePools = table({
   title: 'Storage pools',
   description: 'Storage pools of instances and volumes. If a local pool is full, the instances of its member fail.',
-  queries: [poolMetric('up'), usedRatio(ofPool), poolMetric('size_bytes')],
+  queries: [poolMetric('up'), usedRatio(selected), poolMetric('size_bytes')],
   columns: [
     { field: 'pool', title: 'Pool' },
     memberColumn,
@@ -30,7 +31,7 @@ export const usage = (title: string, pools: string): PanelDefinition =>
   graph({
     title,
     description: 'Usage of each storage pool of LXD or Incus. Instances get errors when their pool is full.',
-    next: 'storage',
+    next: 'cluster',
     queries: { '{{series}}': `label_join(${usedRatio(pools)}, "series", " ", "pool", "member")` },
     unit: 'percentunit',
     max: 1,
