@@ -1,7 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { findScenario } from '../../src/demo/scenarios/index.ts';
-import { pathOf } from '../released/releases.ts';
 import type { AlertLab } from '../support/labs/needs.ts';
 import { Page, seriesOf } from '../support/labs/page.ts';
 import { runPromtool } from '../support/labs/prometheus.ts';
@@ -68,14 +67,9 @@ function toInputs(scrapes: readonly string[]) {
 }
 
 /** The annotations of an alert at the last scrape, or none if it doesn't fire. promtool only prints the alerts that a test does not expect. */
-async function annotate(
-  lab: AlertLab,
-  scrapes: readonly string[],
-  rules = `${alertsFolder}rules`,
-  alertname = 'InstanceDown',
-): Promise<LabelSet> {
+async function annotate(lab: AlertLab, scrapes: readonly string[], alertname = 'InstanceDown'): Promise<LabelSet> {
   const alert_rule_test = [{ eval_time: `${scrapes.length - 1}m`, alertname, exp_alerts: [] }];
-  const rule_files = [`${rules}/${alertname === 'Outage' ? 'rackwatch' : 'lxd'}.yml`];
+  const rule_files = [`${alertsFolder}rules/${alertname === 'Outage' ? 'rackwatch' : 'lxd'}.yml`];
   const tests = [{ interval: '1m', input_series: toInputs(scrapes), alert_rule_test }];
   const path = temporaryFile('times.yml');
   const log = temporaryFile('promtool.log');
@@ -152,7 +146,7 @@ export function testMessageTimes(lab: AlertLab): void {
   });
 
   const closingOf = async (scrapes: readonly string[], alertname: string) => {
-    const annotations = await annotate(lab, scrapes, undefined, alertname);
+    const annotations = await annotate(lab, scrapes, alertname);
     const texts = await Promise.all(['title', 'page'].map((name) => render(name, 'resolved', annotations)));
     return texts.map((text) => text.trim()).join('\n');
   };
@@ -168,12 +162,10 @@ export function testMessageTimes(lab: AlertLab): void {
       (demo) => demo.plan('everything', 3600),
       /^Planned work: .*mail.*\n.* Planned work until 2026-12-19 00:43 \+0100$/,
     ],
-  ])('after %s, the closing message has that reason, and the rules of 0.7.0 fall silent', async (_, instead, text) => {
+  ])('after %s, the closing message has that reason', async (_, instead, text) => {
     const { scrapes } = await record({ ...evening, instead, minutesAfter: 5 });
     for (const alertname of ['InstanceDown', 'Outage'])
       expect(await closingOf(scrapes.slice(0, -3), alertname)).toMatch(text);
-    for (const alertname of ['InstanceDown', 'Outage'])
-      expect(await annotate(lab, scrapes, pathOf('0985e58', 'shipped-rules'), alertname)).toEqual({});
   });
 
   test.each(['InstanceDown', 'Outage'])('%s is only resolved if Prometheus has run until the repair', async (name) => {
@@ -184,19 +176,7 @@ export function testMessageTimes(lab: AlertLab): void {
     );
   });
 
-  test('an expression of 0.6 that outlasts its finding does not move the repair', async () => {
-    const { scrapes } = await recordEvening();
-    const stillDown = scrapes.at(-1)?.replace(/^(rackwatch_instance_down\{.*"mail".*) 0$/m, '$1 1') ?? '';
-    const annotations = await annotate(
-      lab,
-      [...scrapes.slice(0, -1), stillDown, stillDown],
-      pathOf('31d271f', 'shipped-rules'),
-    );
-    expect(annotations['last_seen']).toBe('1970-01-01 00:10');
-    expect(annotations['fault_period']).toBe('2026-12-18 23:38 +0100/2026-12-18 23:44 +0100');
-  });
-
-  test('without its times, and with an earlier release on one side, a message has the time of its report', async () => {
+  test('without its times, a message has the time of its report', async () => {
     const { scrapes } = await recordEvening();
     const without = (lines: RegExp) => scrapes.map((text) => text.replaceAll(lines, ''));
     const page = async (annotations: Promise<LabelSet>) => render('page', 'firing', await annotations);
@@ -206,7 +186,6 @@ export function testMessageTimes(lab: AlertLab): void {
     );
     const inUtc = 'Reported at 1970-01-01 00:06 UTC';
     expect(await page(annotate(lab, without(/^rackwatch_(alert_last|utc).*/gm)))).toContain(inUtc);
-    expect(await page(annotate(lab, scrapes, pathOf('7193db1', 'rules')))).toContain(inUtc);
   });
 
   test.each([

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { ADDITIONS_FILE } from '../../src/cli/configure/additions.ts';
@@ -39,13 +38,20 @@ test('each receiver that would have got one of its alerts gets the outage, once'
   expect(checkOutageRoutes(config, 'lxd')).toEqual([]);
 });
 
-test('the printed lines and the additions are all that edited routes of 0.6.0 need', async () => {
-  const config = parse(
-    readFileSync(new URL('../released/31d271f/etc/prometheus/alertmanager.yml', import.meta.url), 'utf8'),
-  );
-  const { routes } = config.route;
-  routes.unshift({ matchers: ['project="web"'], receiver: 'team' });
-  config.receivers.push({ name: 'team', webhook_configs: [{}] });
+test('the printed lines and the additions are all that routes without outages need', async () => {
+  const routes: { matchers: string[]; receiver: string; routes?: unknown[]; [setting: string]: unknown }[] = [
+    { matchers: ['project="web"'], receiver: 'team' },
+    { matchers: ['severity="none"'], receiver: 'nobody' },
+    {
+      matchers: ['severity="critical"'],
+      receiver: 'pager',
+      group_by: ['cluster', 'alertname', 'member'],
+      continue: true,
+    },
+    { matchers: ['severity=~"critical|warning"'], receiver: 'mail' },
+  ];
+  const receivers = [...['team', 'pager', 'mail'].map((name) => ({ name, webhook_configs: [{}] })), { name: 'nobody' }];
+  const config = { route: { receiver: 'mail', group_by: ['cluster', 'alertname'], routes }, receivers };
   const changes = checkOutageRoutes(stringify(config), 'lxd');
   expect(changes.length).toBeGreaterThan(1);
   for (const { location, suggestedLines } of changes) {

@@ -2,17 +2,35 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { parse, stringify } from 'yaml';
 import { alertsFolder } from '../alerts/shipped.ts';
 import { freePort } from '../support/free-port.ts';
 import { until } from '../support/labs/lab.ts';
 import { type AlertLab, programOf } from '../support/labs/needs.ts';
 import { type Running, start } from '../support/labs/process.ts';
 import { temporaryFile } from '../support/temporary.ts';
+import { editFile } from './configure/installation.ts';
 import { rackwatch } from './program.ts';
 
-const released = fileURLToPath(new URL('../released/50d1b83/', import.meta.url));
+const UNLOADED = ['dns', 'haproxy', 'hosts', 'nsd', 'switch', 'unbound'];
+
+/** The shipped files, without some rule files, with the old name of an alert, and with inhibition rules that lack `absent`. */
+function createOutdatedFiles(): string {
+  const folder = temporaryFile('outdated');
+  cpSync(alertsFolder, folder, { recursive: true });
+  editFile(join(folder, 'prometheus.yml'), (text) =>
+    text.replaceAll(new RegExp(`^ +- rules/(${UNLOADED.join('|')})\\.yml\\n`, 'gm'), ''),
+  );
+  editFile(join(folder, 'rules/lxd.yml'), (text) =>
+    text.replace('alert: MemberOffline\n', 'alert: LxdMemberOffline\n'),
+  );
+  const inhibit_rules = [
+    { source_matchers: ['alertname="LxdMemberOffline"'], target_matchers: ['scope="member"'], equal: ['member'] },
+  ];
+  editFile(join(folder, 'alertmanager.yml'), (text) => stringify({ ...parse(text), inhibit_rules }));
+  return folder;
+}
 
 export function testUpgradeCheck(lab: AlertLab): void {
   let exporter: Server;
@@ -65,8 +83,8 @@ export function testUpgradeCheck(lab: AlertLab): void {
     exporter.close();
   });
 
-  test('lists the required changes of the files of release 0.1.0 with their lines', async () => {
-    await load(released);
+  test('lists the required changes of outdated files with their lines', async () => {
+    await load(createOutdatedFiles());
     const hour = 3_600_000;
     const silence = {
       matchers: [{ name: 'alertname', value: 'LxdMemberSilent', isRegex: false, isEqual: true }],
@@ -82,11 +100,10 @@ export function testUpgradeCheck(lab: AlertLab): void {
     });
     const { code, stdout } = await check();
     expect(code).toBe(1);
-    for (const file of ['dns', 'haproxy', 'hosts', 'nsd', 'switch', 'unbound'])
-      expect(stdout).toMatch(new RegExp(`write: - /.*/rules/${file}.yml`));
+    for (const file of UNLOADED) expect(stdout).toMatch(new RegExp(`write: - /.*/rules/${file}.yml`));
     expect(stdout).toMatch(/rules\/lxd.yml\n {2}older than this release/);
     expect(stdout).toMatch(
-      /inhibit_rules\[2\].source_matchers: alertname="LxdMemberOffline"\n.*\n.*alertname="MemberOffline"/,
+      /inhibit_rules\[0\].source_matchers: alertname="LxdMemberOffline"\n.*\n.*alertname="MemberOffline"/,
     );
     expect(stdout).toMatch(
       /silence [0-9a-f-]+: alertname="LxdMemberSilent"\n.*\n {2}write: alertname="MemberSilent"\n/,

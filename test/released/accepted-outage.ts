@@ -1,4 +1,4 @@
-import { cpSync, rmSync } from 'node:fs';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { DAY_MS } from '../../src/engine/units.ts';
 import type { VerdictResponse } from '../../src/http/responses/verdict.ts';
@@ -35,12 +35,16 @@ export async function playAcceptedOutage(site: Site) {
   return { accepted, repaired: await readVerdict(site) };
 }
 
-/** Copies the state folder without the archive, which the other recordings have. Returns the responses. */
+/** The other recordings have an archive. */
+export function copyWithoutArchive(folder: string, destination: string): void {
+  cpSync(folder, destination, { recursive: true, filter: (path) => !path.endsWith('.archive') });
+}
+
+/** Copies the state folder, and returns the responses. */
 export async function recordAcceptedOutage(tree: string, destination: string) {
   const folder = temporaryFolder();
   const site = await startSite(tree, join(folder, 'state.json'));
   const responses = await playAcceptedOutage(site).finally(site.close);
-  cpSync(folder, destination, { recursive: true, filter: (path) => !path.endsWith('.archive') });
-  rmSync(folder, { recursive: true });
+  copyWithoutArchive(folder, destination);
   return responses;
 }

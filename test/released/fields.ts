@@ -1,3 +1,6 @@
+import { INTERFACE, linesOf } from './releases.ts';
+import { isAnnounced } from './upgrade-steps.ts';
+
 /** Objects whose keys are data, such as titles of dashboards. */
 const MAPS = /\.panels$/;
 
@@ -11,3 +14,9 @@ export function listFields(value: unknown, path = '', fields = new Set<string>()
     for (const [key, item] of Object.entries(value)) listFields(item, `${path}.${MAPS.test(path) ? '*' : key}`, fields);
   return fields;
 }
+
+/** The fields of a recording in `interface/fields/` that are gone or have another type, although no upgrade step names them. */
+export const listLostFields = (recording: string, current: ReadonlySet<string>): readonly string[] =>
+  linesOf(INTERFACE, `fields/${recording}.txt`).filter(
+    (field) => !current.has(field) && !isAnnounced(field.replace(/: .*/, '')),
+  );

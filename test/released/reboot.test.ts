@@ -7,12 +7,11 @@ import { startProgram } from '../cli/program.ts';
 import { FakeCluster } from '../reboot/fake-cluster.ts';
 import { fakeHost, on, reboot } from '../reboot/fake-host.ts';
 import { type Interruption, restoreCluster } from './record-reboot.ts';
-import { linesOf, releasesWith } from './releases.ts';
+import { INTERFACE, linesOf, releasesWith } from './releases.ts';
 
 const program = fileURLToPath(new URL('../../bin/rackwatch-reboot', import.meta.url));
-const commands = releasesWith('reboot-commands.txt').flatMap((release) => linesOf(release, 'reboot-commands.txt'));
 
-test.each([...new Set(commands)])('rackwatch-reboot keeps the exit code: %s', async (line) => {
+test.each(linesOf(INTERFACE, 'reboot-commands.txt'))('rackwatch-reboot keeps the exit code: %s', async (line) => {
   const [code, ...args] = line.split(' ');
   expect(await startProgram(program, args).ended).toMatchObject({ code: Number(code) });
 });

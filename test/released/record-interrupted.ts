@@ -1,6 +1,6 @@
 import { rejects, throws } from 'node:assert/strict';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { appendFileSync, cpSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
@@ -17,6 +17,27 @@ export async function interruptConfigure(load: Load, file: string, config: Confi
   mkdirSync(join(folder, 'alerts/prometheus-ha.yml.new'));
   throws(() => configureFolder(file, { ...config, links: { ...config.links, cluster: 'interrupted' } }), /\.yml\.new/);
   for (const path of ['.checksums.json.pending', 'alerts/prometheus.yml'])
+    cpSync(join(folder, path), join(destination, path));
+}
+
+/** Records a `configure` that finds an edited file, and an `init` that changes the configuration. */
+export async function recordEdits(load: Load, file: string, config: Config, destination: string): Promise<void> {
+  const [{ configureFolder }, { ConfigFile }] = await Promise.all(
+    ['cli/configure/folder', 'cli/init/config-file'].map(load),
+  );
+  const folder = dirname(file);
+  rmSync(join(folder, 'alerts/prometheus-ha.yml.new'), { recursive: true });
+  appendFileSync(join(folder, 'alerts/prometheus.yml'), '# edited\n');
+  configureFolder(file, { ...config, links: { ...config.links, cluster: 'edited' } });
+  const saved = new ConfigFile(file);
+  saved.update(`${saved.read()}# changed\n`);
+  for (const path of [
+    '.checksums.json',
+    '.setup.v1.json',
+    'alerts/prometheus.yml',
+    'alerts/prometheus.yml.new',
+    'rackwatch.yaml.old',
+  ])
     cpSync(join(folder, path), join(destination, path));
 }
 

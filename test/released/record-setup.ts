@@ -8,7 +8,7 @@ import { hostWithoutSystemd } from '../cli/init/fake-host.ts';
 import { fakeLookups } from '../cli/init/run-init.ts';
 import { temporaryFolder } from '../support/temporary.ts';
 import { modulesOf } from './modules.ts';
-import { interruptConfigure, interruptEnrolment } from './record-interrupted.ts';
+import { interruptConfigure, interruptEnrolment, recordEdits } from './record-interrupted.ts';
 
 /** Answers to `init`, in the order of its questions. */
 const answers = [
@@ -24,7 +24,7 @@ const answers = [
  * A private key does not belong in the repository. One dashboard is enough to test the checksums, because the UIDs and
  * queries of all dashboards are recorded separately.
  */
-const isRecorded = (file: string): boolean => !/\.key$|\/dashboards\/(?!fleet\.)[^/]+\.json$/.test(file);
+const isRecorded = (file: string): boolean => !/\.key$|\/dashboards\/(?!ceph\.)[^/]+\.json$/.test(file);
 
 /** Replaces temporary paths with those of an installation, and updates the checksums of the changed files. */
 export function replacePaths(destination: string, paths: Readonly<Record<string, string>>): void {
@@ -44,7 +44,7 @@ export function replacePaths(destination: string, paths: Readonly<Record<string,
 /**
  * Records the folder of `init` in `setup/`, and the files of `configure --for debian` in `etc/`. It calls the functions
  * of both commands, because the commands would probe default ports and write to /etc.
- * `interrupted/` has the files that unfinished runs add to `setup/` or change.
+ * `interrupted/` has the files that unfinished runs add to `setup/` or change, and `edited/` those of later runs.
  * @param tree the built release
  */
 export async function recordSetup(tree: string, rack: DemoRack, destination: string): Promise<void> {
@@ -70,6 +70,7 @@ export async function recordSetup(tree: string, rack: DemoRack, destination: str
       filter: (file) => !file.endsWith('/group'),
     });
     await interruptConfigure(load, config, loadConfig(config, sources, insights), join(destination, 'interrupted'));
+    await recordEdits(load, config, loadConfig(config, sources, insights), join(destination, 'edited'));
     await interruptEnrolment(load, join(destination, 'interrupted'));
     replacePaths(destination, { [tree]: '/opt/rackwatch', [folder]: '/etc/rackwatch', [root]: '' });
   } finally {

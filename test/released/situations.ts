@@ -99,7 +99,7 @@ export interface Restart {
   readonly stateFolder: string;
   /** Status, media type and path of each route. */
   readonly routes: readonly string[];
-  /** Responses and output, by the name of their file in the folder `json` of a release. */
+  /** Responses and output, by a name of the recording. */
   readonly json: Readonly<Record<string, unknown>>;
 }
 

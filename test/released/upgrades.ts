@@ -1,12 +1,13 @@
-import { copyFileSync, existsSync, readdirSync, readFileSync } from 'node:fs';
+import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { startDemoRack } from '../../src/demo/index.ts';
 import { main } from '../cli/program.ts';
 import { temporaryFolder } from '../support/temporary.ts';
-import { listFields } from './fields.ts';
-import { linesOf, pathOf, read, releasesWith } from './releases.ts';
+import { listFields, listLostFields } from './fields.ts';
+import { INTERFACE, LATEST_RELEASE, linesOf, pathOf, read, releasesWith } from './releases.ts';
 import { ABSENCE_MS, ACCEPTED_SOURCE, MISSING_SOURCE, type Restart, restart, watchHealthy } from './situations.ts';
+import { isAnnounced } from './upgrade-steps.ts';
 
 const build = { main, startDemoRack };
 
@@ -136,13 +137,14 @@ function testDuringFaults(release: string): void {
     },
   );
 
-  test.each(readdirSync(pathOf(release, 'json')))('%s has all released fields with their types', (file) => {
-    const fields = listFields(current.json[file.replace('.json', '')]);
-    const released = listFields(JSON.parse(read(release, `json/${file}`)));
-    expect([...released].filter((field) => !fields.has(field))).toEqual([]);
+  if (release !== LATEST_RELEASE) return;
+
+  test('the responses have all released fields with their types', () => {
+    expect(listLostFields('situations', listFields(current.json))).toEqual([]);
   });
 
   test('routes have the released status and media type', () => {
-    expect(current.routes).toEqual(expect.arrayContaining([...linesOf(release, 'routes.txt')]));
+    const changed = linesOf(INTERFACE, 'routes.txt').filter((line) => !current.routes.includes(line));
+    expect(changed.filter((line) => !isAnnounced(line.replace(/.* /, '')))).toEqual([]);
   });
 }

@@ -15,7 +15,7 @@ import { startProgram } from '../cli/program.ts';
 import { clockOf } from '../support/clock.ts';
 import { temporaryFolder } from '../support/temporary.ts';
 import { listFields } from './fields.ts';
-import { type Load, modulesOf } from './modules.ts';
+import { modulesOf } from './modules.ts';
 
 // Outages and weekly reports need more time than `serve` has in situations.ts, so this file runs the application of a
 // build with a simulated clock. The dates are in the same weeks in all time zones. Recordings depend on them.
@@ -58,10 +58,12 @@ function settingsOf({ insights, probes, sources }: DemoRack, stateFile: string, 
   };
 }
 
-/** Starts the simulated cluster of a build, an Alertmanager and the application. Nothing is read yet. */
 export type Finish = <T>(work: Promise<T>) => Promise<T>;
 
-/** @param finish lets simulated timers run, so that reads of a dead server don't time out in real time */
+/**
+ * Starts the simulated cluster of a build, an Alertmanager and the application. Nothing is read yet.
+ * @param finish lets simulated timers run, so that reads of a dead server don't time out in real time
+ */
 export async function startSite(tree: string, stateFile: string, finish: Finish = (work) => work) {
   const load = modulesOf(tree);
   const [{ App }, { startDemoRack }, { parseConfig }, { configSchema }, { sourcesOn }, { insights }] =
@@ -107,8 +109,8 @@ export const pass = (site: Site, count: number) => passUntil(site, (minutes) => 
 
 export async function sendReport({ app, load }: Site, atMs: number): Promise<void> {
   const [{ ReportSender }, { weeklyDigest }] = await Promise.all(['cli/weekly/sender', 'report/digest'].map(load));
-  await new ReportSender(app, (week: unknown) => weeklyDigest(evaluatorOf(app).records, week)).sendIfDue(atMs);
-  if (evaluatorOf(app).weeklyReport.error) throw new Error(evaluatorOf(app).weeklyReport.error);
+  await new ReportSender(app, (week: unknown) => weeklyDigest(app.evaluator.records, week)).sendIfDue(atMs);
+  if (app.evaluator.weeklyReport.error) throw new Error(app.evaluator.weeklyReport.error);
 }
 
 /** Writes an archive with an outage, a maintenance, a failed start that lasts, and a sent report. */
@@ -155,12 +157,7 @@ export async function readWeek({ tree, url }: Site) {
 /** Adds the past of the demo to the archive, because forecasts need weeks of values. Returns the fields of `readWeek`. */
 export async function listFieldsAfterYear(site: Site): Promise<ReadonlySet<string>> {
   const { app, load, state, stateFile } = site;
-  (await load('demo/past/index')).simulatePast(state, evaluatorOf(app).records, app.facts(), stateFile);
+  (await load('demo/past/index')).simulatePast(state, app.evaluator.records, app.facts(), stateFile);
   app.update();
   return listFields(await readWeek(site));
-}
-
-/** Up to 0.8, it had another name. */
-function evaluatorOf(app: Awaited<ReturnType<Load>>) {
-  return app.evaluator ?? app.assessment;
 }

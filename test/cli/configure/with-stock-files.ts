@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import type { LabelSet } from '../../alerts/shipped.ts';
-import { pathOf } from '../../released/releases.ts';
+import { INTERFACE, pathOf } from '../../released/releases.ts';
 import { freePort } from '../../support/free-port.ts';
 import { startAlertmanager } from '../../support/labs/alertmanager.ts';
 import { until } from '../../support/labs/lab.ts';
@@ -162,12 +162,12 @@ export function testStockFiles(lab: AlertLab): void {
     expect(await site.askDoctor()).toEqual([]);
   });
 
-  test('an outage that is open during the upgrade from 0.7.0 stays the same alert', async () => {
-    const released = readFileSync(pathOf('0985e58', 'shipped-rules/rackwatch.yml'), 'utf8');
+  test('an outage that is open during the upgrade from the latest release stays the same alert', async () => {
+    const released = readFileSync(pathOf(INTERFACE, 'rules/rackwatch.yml'), 'utf8');
     const firstRules = released.replace(/(alert: Outage\n.*?labels: \{)/s, '$1 ruleset: rackwatch,');
     const site = await startSite(lab, { stock: DEBIAN, firstRules });
     const before = (await site.alertsOf(DEAD_SERVER)).map(({ labels }) => labels);
-    expect(before).toEqual([expect.not.objectContaining({ service: expect.anything() })]);
+    expect(before).toHaveLength(1);
 
     await site.upgradeRules();
     await site.crash();

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { findRouteProblem } from '../../../src/cli/weekly/route.ts';
 import { createFolder, receiversOf } from '../configure/folder.ts';
@@ -27,13 +26,11 @@ test.each([
   expect(findRouteProblem(config, 'rack1') ?? '').toMatch(problem);
 });
 
-test.each(['c88e6a2', 'aac7411', 'cb10dc5', 'cb10dc5/setup/alerts'])(
-  'the routes of %s discard the report',
-  (folder) => {
-    const config = readFileSync(new URL(`../../released/${folder}/alertmanager.yml`, import.meta.url), 'utf8');
-    expect(findRouteProblem(config, 'lxd')).toContain('no receiver');
-  },
-);
+test('a route for the severity none discards the report', () => {
+  const routes = [{ matchers: ['severity="none"'], receiver: 'nobody' }];
+  const config = { route: { receiver: 'oncall', routes }, receivers: [...receivers, { name: 'nobody' }] };
+  expect(findRouteProblem(JSON.stringify(config), 'lxd')).toContain('no receiver');
+});
 
 test('configure only writes the route on request, also for a shared Alertmanager', async () => {
   const notify = receiversOf(['mail']);

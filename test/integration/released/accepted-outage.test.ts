@@ -6,7 +6,7 @@ import { HistoryFile } from '../../../src/verdict/history/history-file.ts';
 import { readAcceptances } from '../../../src/verdict/silences/acceptances/files.ts';
 import { LastVerdict } from '../../../src/verdict/store/last-verdict.ts';
 import { playAcceptedOutage, readVerdict } from '../../released/accepted-outage.ts';
-import { listFields } from '../../released/fields.ts';
+import { listFields, listLostFields } from '../../released/fields.ts';
 import { copyState, linesOf, read, releasesWith } from '../../released/releases.ts';
 import { pass, type Site, startSite } from '../../released/week.ts';
 import { finish, startSimulatedTime, stopSimulatedTime } from '../../support/scenarios/simulated-time.ts';
@@ -59,9 +59,9 @@ describe.each(releasesWith(STATE))('an accepted outage that was repaired under %
     for (const { healthyMs, key } of recoveries)
       expect(current?.find((recovery) => recovery.key === key)?.healthyMs, key).toBeGreaterThanOrEqual(healthyMs);
   });
+});
 
-  test('the responses have all released fields with their types', async () => {
-    const fields = listFields(await withSite(temporaryFile('state.json'), playAcceptedOutage));
-    expect([...listFields(released)].filter((field) => !fields.has(field))).toEqual([]);
-  });
+test('the responses about an accepted outage have all released fields with their types', async () => {
+  const fields = listFields(await withSite(temporaryFile('state.json'), playAcceptedOutage));
+  expect(listLostFields('accepted-outage', fields)).toEqual([]);
 });

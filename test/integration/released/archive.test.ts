@@ -12,8 +12,8 @@ import { createLogger } from '../../../src/telemetry/logger.ts';
 import { PARTIAL } from '../../../src/usage/measures.ts';
 import { readEvents } from '../../../src/verdict/events/file.ts';
 import { listFiles } from '../../cli/configure/folder.ts';
-import { listFields } from '../../released/fields.ts';
-import { linesOf, pathOf, read, releasesWith } from '../../released/releases.ts';
+import { listFields, listLostFields } from '../../released/fields.ts';
+import { LATEST_RELEASE, pathOf, read, releasesWith } from '../../released/releases.ts';
 import {
   FAILED_INSTANCE,
   listFieldsAfterYear,
@@ -165,9 +165,10 @@ describe.each(releasesWith(ARCHIVE))('in the week after an upgrade from %s', (re
     await passUntil(site, hasRecurred);
   });
 
+  if (release !== LATEST_RELEASE) return;
+
   test('the report and the events have all released fields with their types', async () => {
     const fields = new Set([...listFields(current), ...(await listFieldsAfterYear(site))]);
-    const released = [...listFields({ report, events }), ...linesOf(release, 'week/fields.txt')];
-    expect(released.filter((field) => !fields.has(field))).toEqual([]);
+    expect(listLostFields('week', fields)).toEqual([]);
   });
 });

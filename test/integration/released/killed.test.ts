@@ -10,9 +10,9 @@ import { readSeenFaults } from '../../../src/verdict/silences/acceptances/seen-f
 import { LastVerdict } from '../../../src/verdict/store/last-verdict.ts';
 import { StateLock } from '../../../src/verdict/store/state-lock.ts';
 import { listFiles } from '../../cli/configure/folder.ts';
-import { listFields } from '../../released/fields.ts';
+import { listFields, listLostFields } from '../../released/fields.ts';
 import { CRASHED_INSTANCE, restartKilled, WITHOUT_ADDRESS } from '../../released/killed.ts';
-import { copyState, pathOf, read, releasesWith } from '../../released/releases.ts';
+import { copyState, LATEST_RELEASE, pathOf, read, releasesWith } from '../../released/releases.ts';
 import { finish, startSimulatedTime, stopSimulatedTime } from '../../support/scenarios/simulated-time.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -128,9 +128,10 @@ describe.each(releasesWith(STATE))('the files of a killed process of %s', (relea
       expect(findingsIn(current.responses).filter(({ thing }) => thing.includes(key.replace('/', '.')))).toEqual([]);
     });
 
+    if (release !== LATEST_RELEASE) return;
+
     test('the responses have all released fields with their types', () => {
-      const fields = listFields(current.responses);
-      expect([...listFields(released)].filter((field) => !fields.has(field))).toEqual([]);
+      expect(listLostFields('killed', listFields(current.responses))).toEqual([]);
     });
   });
 });

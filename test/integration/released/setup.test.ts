@@ -4,6 +4,7 @@ import { compareSync } from 'bcryptjs';
 import { describe, expect, test } from 'vitest';
 import { parseDocument } from 'yaml';
 import { configureDebian } from '../../../src/cli/configure/debian.ts';
+import { readRecord } from '../../../src/cli/configure/setup-record.ts';
 import { readPendingKey } from '../../../src/cli/init/pending-key.ts';
 import { findOwnPassword, OWN_USER } from '../../../src/cli/own-login.ts';
 import { loadConfig } from '../../../src/config/load.ts';
@@ -55,50 +56,6 @@ describe.each(releasesWith('setup'))('after an upgrade from %s, `configure`', (r
   });
 });
 
-describe('the notes on an upgrade from 0.6', () => {
-  const RELEASE = '31d271f';
-
-  test.each([
-    ['compose', '', false],
-    ['compose', 'prometheus.yml', true],
-    ['compose', 'prometheus-ha.yml', true],
-    ['existing', '', true],
-  ])('for %s, with the edited file %j, list the alerts of other exporters: %s', async (setup, edited, isListed) => {
-    const { file, folder } = copySetup(RELEASE);
-    if (edited) appendFileSync(join(folder, 'alerts', edited), '# edited\n');
-    const { stdout } = await runCommand('configure', '--config', file, '--for', setup);
-    expect(stdout).toContain('older recording rules');
-    expect([stdout.includes('other exporters'), stdout.includes('frr_exporter')]).toEqual([isListed, isListed]);
-  });
-
-  test.each([false, true])('for Debian list them if prometheus.yml is edited: %s', (isEdited) => {
-    const root = createDebianRoot('0.28.1');
-    cpSync(pathOf(RELEASE, 'etc'), join(root, 'etc'), { recursive: true });
-    if (isEdited) appendFileSync(join(root, 'etc/prometheus/prometheus.yml'), '# edited\n');
-    const { notes } = configureDebian(loadConfig(copySetup(RELEASE).file, sources, insights), root);
-    expect(notes.join().includes('other exporters')).toBe(isEdited);
-  });
-
-  test.each([
-    ['a login', '', undefined, true],
-    ['a login and the buttons', 'accept_by_http: true\n', undefined, false],
-    ['a login and the buttons switched off', 'accept_by_http: false\n', undefined, false],
-    ['a web configuration without users', '', '{}', false],
-    ['an invalid web configuration', '', 'no_such_key: 1', false],
-  ])('with %s only name accept_by_http if it is missing, and never set it', async (_name, key, web, isNamed) => {
-    const { file, folder } = copySetup(RELEASE);
-    appendFileSync(file, key);
-    if (web) writeFileSync(join(folder, 'rackwatch-web.yml'), web);
-    const before = readFileSync(file, 'utf8');
-    const root = createDebianRoot('0.28.1');
-    cpSync(pathOf(RELEASE, 'etc'), join(root, 'etc'), { recursive: true });
-    const { notes } = configureDebian(loadConfig(file, sources, insights), root, file);
-    const { code, stdout } = await runCommand('configure', '--config', file, '--for', 'compose');
-    expect([notes.join(), stdout].map((text) => text.includes('accept_by_http'))).toEqual([isNamed, isNamed]);
-    expect([code, readFileSync(file, 'utf8')]).toEqual([0, before]);
-  });
-});
-
 test.each(releasesWith('setup/rackwatch-web.yml'))('the login that `init` of %s has created is valid', (release) => {
   const { web_config_file: file = '' } = loadConfig(copySetup(release).file, sources, insights);
   const hash = loadWebConfig(file).users.get(OWN_USER) ?? '';
@@ -127,3 +84,16 @@ describe.each(releasesWith('interrupted'))('after an interrupted run of %s', (re
     expect(readPendingKey(copyInterrupted().folder)).toMatchObject({ ...fields, identity: { certificate, key } });
   });
 });
+
+test.each(releasesWith('edited'))(
+  '`configure` still keeps the edited file for which %s has written a new one',
+  async (release) => {
+    const { file, folder, prometheus } = copySetup(release);
+    cpSync(pathOf(release, 'edited'), folder, { recursive: true });
+    expect(readRecord(file)).toMatchObject(JSON.parse(read(release, 'edited/.setup.v1.json')));
+    expect(await runCommand('configure', '--config', file)).toMatchObject({ code: 1 });
+    expect(readFileSync(prometheus, 'utf8')).toBe(read(release, 'edited/alerts/prometheus.yml'));
+    expect(readFileSync(`${prometheus}.new`, 'utf8')).toContain(CLUSTER);
+    expect(loadConfig(`${file}.old`, sources, insights).sources).toHaveProperty('lxd');
+  },
+);

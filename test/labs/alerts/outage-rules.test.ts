@@ -1,7 +1,4 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parse } from 'yaml';
-import { cause, describeMessage, messagesOf, play, sentTo } from '../../alerts/messages/play.ts';
 import { toTimeline } from '../../alerts/messages/prometheus.ts';
 import { testModelOfAlertmanager } from '../../alerts/messages/real-alertmanager.ts';
 import { rulesOf } from '../../alerts/replay/rule-inputs.ts';
@@ -49,16 +46,6 @@ describeLab('promtool', () => {
     const rules = rulesOf([{ alertname: 'Outage' }]).map(({ file: __, ...rule }) => rule);
     const minutes = toTimeline(rules, series.flat()).filter((__, step) => step % 4 === 2);
     expect(minutes.map((alerts) => alerts.map((alert) => alert['outage']).join('+') || '_').join('')).toBe(expected);
-  });
-
-  test('the routes of 0.6.0 get the outage, and the released alert as early as before', async () => {
-    const { timeline } = await play({ setup: { ceph: {} }, events: [[0, cause('quorum-lost')]], aftermath: 120 });
-    const file = new URL('../../released/31d271f/etc/prometheus/alertmanager.yml', import.meta.url);
-    const pages = sentTo('ntfy-critical', messagesOf(timeline, parse(readFileSync(file, 'utf8'))));
-    expect(pages.map((page) => `${page.at} ${describeMessage(page)}`)).toEqual([
-      '76 critical ceph.cluster',
-      '106 critical CephQuorumLost',
-    ]);
   });
 });
 

@@ -1,0 +1,124 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { loadConfig } from '../../src/config/load.ts';
+import { insights } from '../../src/insights/index.ts';
+import { sources } from '../../src/sources/index.ts';
+import {
+  alerts,
+  alertsFolder,
+  alertsInMaintenance,
+  conditionOf,
+  type InhibitRule,
+  isMuted,
+  readRules,
+  rules,
+} from '../alerts/shipped.ts';
+import { buildCatalogue } from '../support/catalogue.ts';
+import { labelsOf } from '../support/promql.ts';
+import { type Constraints, listKeys } from './config-keys.ts';
+import { listDashboards, listMetrics, listOptions } from './names.ts';
+import { INTERFACE, linesOf, pathOf, read } from './releases.ts';
+import { isAnnounced, listSilentlyRemoved } from './upgrade-steps.ts';
+
+// What the manual of the latest release shows must still exist, unless the changelog's upgrade steps name it.
+
+const root = fileURLToPath(new URL('../../', import.meta.url));
+const catalogue = buildCatalogue();
+const releasedAlerts = readRules(pathOf(INTERFACE, 'rules')).filter(({ alert }) => alert);
+
+test('the example configuration is valid', () => {
+  const config = loadConfig(pathOf(INTERFACE, 'rackwatch.yaml'), sources, insights);
+  expect(Object.keys(config.sources).length).toBeGreaterThanOrEqual(5);
+});
+
+test('each key of the configuration exists, and accepts the same values', () => {
+  const currentKeys = listKeys(JSON.parse(readFileSync(`${root}src/config/rackwatch.schema.json`, 'utf8')));
+  const releasedKeys: typeof currentKeys = JSON.parse(read(INTERFACE, 'keys.json'));
+  const kept = Object.keys(releasedKeys).filter((key) =>
+    releasedKeys[key]?.every((released) => currentKeys[key]?.some((current) => acceptsAll(current, released))),
+  );
+  expect(listSilentlyRemoved(Object.keys(releasedKeys), kept)).toEqual([]);
+});
+
+test('each metric has its name, type and labels', () => {
+  const current = new Map(listMetrics(root).map(([name = '', ...typeAndLabels]) => [name, typeAndLabels]));
+  const released = linesOf(INTERFACE, 'metrics.txt').map((line) => line.split(' '));
+  const changed = released.filter(
+    ([name = '', ...typeAndLabels]) => !typeAndLabels.every((word) => current.get(name)?.includes(word)),
+  );
+  expect(released.length).toBeGreaterThan(100);
+  expect(changed.filter(([name = '']) => !isAnnounced(name))).toEqual([]);
+});
+
+test('each alert has its name and its labels', () => {
+  const current = new Map(alerts.map(({ alert, labels }) => [alert, labels]));
+  const changed = releasedAlerts.filter(({ alert = '', labels = {} }) =>
+    Object.entries(labels).some(([name, value]) => current.get(alert)?.[name] !== value),
+  );
+  expect(releasedAlerts.length).toBeGreaterThan(100);
+  expect(changed.filter(({ alert = '' }) => !isAnnounced(alert))).toEqual([]);
+});
+
+test.each([
+  ['commands and options', linesOf(INTERFACE, 'options.txt'), listOptions(root)],
+  ['UIDs and files of the dashboards', linesOf(INTERFACE, 'dashboards.txt'), listDashboards(root)],
+  ['recording rules', linesOf(INTERFACE, 'recording-rules.txt'), rules.flatMap(({ record }) => record ?? [])],
+  ['rule files', readdirSync(pathOf(INTERFACE, 'rules')), readdirSync(`${alertsFolder}rules`)],
+])('the %s exist', (_, released, current) => {
+  expect(listSilentlyRemoved(released, current)).toEqual([]);
+});
+
+test('the package has its exports', async () => {
+  const { exports } = JSON.parse(readFileSync(`${root}package.json`, 'utf8'));
+  for (const [entry = '', name = ''] of linesOf(INTERFACE, 'exports.txt').map((line) => line.split(' ')))
+    if (!isAnnounced(name)) expect(await import(root + exports[entry].default), entry).toHaveProperty(name);
+});
+
+const withValues = (query: string): string =>
+  query
+    .replaceAll('$price', '1')
+    .replaceAll(/\$__\w+|\$\{__\w+\}/g, '5m')
+    .replaceAll(/\$\{?\w+(:\w+)?\}?/g, 'any');
+
+test.each([
+  ['queries of the released dashboards', linesOf(INTERFACE, 'queries.txt').map(withValues)],
+  ['expressions of the released alerts', releasedAlerts.map(({ expr }) => conditionOf(expr))],
+])('the %s use existing metrics and labels', (_, queries) => {
+  const isAboutRemoved = (query: string) =>
+    query.match(/[\w:]+/g)?.some((name) => isAnnounced(name) && isRemoved(name));
+  const problems = queries
+    .filter((query) => !isAboutRemoved(query))
+    .flatMap((query) => labelsOf(query, catalogue).problems.map((problem) => `${query}: ${problem}`));
+  expect(queries.length).toBeGreaterThan(100);
+  expect(problems).toEqual([]);
+});
+
+test('the released alertmanager.yml mutes the alerts that a planned reboot explains', () => {
+  const released: InhibitRule[] = parse(read(INTERFACE, 'alertmanager.yml')).inhibit_rules;
+  const source = { alertname: 'MemberInMaintenance', member: 'abydos', absent: 'abydos' };
+  const muted = alertsInMaintenance.filter((target) => isMuted(target, source));
+  expect(muted).not.toHaveLength(0);
+  expect(muted.filter((target) => !isMuted(target, source, released))).toEqual([]);
+});
+
+const releasedFamilies = new Set([
+  ...linesOf(INTERFACE, 'metrics.txt').map((line) => line.split(' ')[0]),
+  ...readRules(pathOf(INTERFACE, 'rules')).map(({ record }) => record),
+]);
+
+const isRemoved = (name: string): boolean => releasedFamilies.has(name) && !catalogue.has(name);
+
+/** Whether all values that satisfy the released constraints satisfy the current ones. Compares only their form. */
+function acceptsAll(current: Constraints, released: Constraints): boolean {
+  return Object.entries(current).every(([keyword, limit]) => {
+    const releasedLimit = released[keyword];
+    if (keyword === 'enum')
+      return (releasedLimit as unknown[] | undefined)?.every((value) => (limit as unknown[]).includes(value));
+    return limit === releasedLimit || WIDER.some(([before, after]) => before === releasedLimit && after === limit);
+  });
+}
+
+/** Patterns that match more values than those that they replaced. */
+const WIDER: readonly (readonly [released: unknown, current: unknown])[] = [];
