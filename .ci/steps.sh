@@ -28,11 +28,10 @@ step() {
   shift
   echo "=== $name"
   : >"$work/output"
-  # Descriptor 8 is the lock of release.sh, which must end with this script.
-  setsid setpriv --pdeathsig KILL "$@" >>"$work/output" 2>&1 8<&- &
+  setsid setpriv --pdeathsig KILL "$@" >>"$work/output" 2>&1 &
   running=$!
   # Uses a file, because a pipe would stay open as long as any daemon has it.
-  tail -n +1 -s 0.2 -f --pid="$running" "$work/output" 8<&- &
+  tail -n +1 -s 0.2 -f --pid="$running" "$work/output" &
   wait "$running"
   status=$?
   wait $!
@@ -75,9 +74,6 @@ test_short_tier() {
   step 'checks' npm run check
   lint_shell_scripts
 }
-
-# The Node with which the compose.yaml of 0.8 starts this release.
-test_on_oldest_node() { test_on_node 24.21.0; }
 
 # test_on_node VERSION: runs the unit and integration tests with another Node.
 test_on_node() {

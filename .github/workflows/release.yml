@@ -9,23 +9,14 @@ env:
   IMAGE: ghcr.io/${{ github.repository }}
 
 jobs:
-  areas:
-    runs-on: ubuntu-latest
-    permissions:
-      contents: read
-    outputs:
-      tiers: ${{ steps.list.outputs.tiers }}
-    steps:
-      - uses: actions/checkout@v4
-      - id: list
-        shell: bash
-        run: .ci/run release --list | jq -Rnr '"tiers=\(["release " + inputs])"' >>"$GITHUB_OUTPUT"
-
   test:
-    needs: areas
     uses: ./.github/workflows/test.yml
     with:
-      tiers: ${{ needs.areas.outputs.tiers }}
+      # The short tier, and each folder of test/system. `alerts` includes `checks`.
+      tiers: >-
+        ["", "full alerts", "full ceph", "full e2e", "full frr", "full guest", "full incus", "full lxd", "full ovn",
+        "full packaging", "full probes", "full reads", "full reboot", "full vm",
+        "full archive bmc cli dashboards hosts http insights released restarts services switch"]
     permissions:
       contents: read
 
@@ -51,7 +42,7 @@ jobs:
           DEBFULLNAME: ${{ github.repository_owner }}
           DEBEMAIL: ${{ github.repository_owner }}@users.noreply.github.com
       - run: npm sbom --omit dev --sbom-format cyclonedx >out/rackwatch.cdx.json
-      - run: npx tsx packaging/changelog.ts notes | gh release create "$GITHUB_REF_NAME" --notes-file - out/*
+      - run: node packaging/changelog.ts notes | gh release create "$GITHUB_REF_NAME" --notes-file - out/*
         env:
           GH_TOKEN: ${{ github.token }}
 

@@ -1,4 +1,4 @@
-# The short tier for each push, and all tiers weekly and on request, including what a release leaves out. release.yml names its own.
+# The short tier for each push, and all tiers weekly and on request. release.yml names its own.
 name: test
 on:
   push:
