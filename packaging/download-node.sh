@@ -1,6 +1,6 @@
 #!/bin/bash
 # download-node.sh URL FOLDER: downloads the archives of a release of Node for amd64 and arm64, such as
-# https://nodejs.org/dist/v24.24.0. They only reach FOLDER if both match the checksums of the release.
+# https://nodejs.org/dist/v$(cat .nvmrc). They only reach FOLDER if both match the checksums of the release.
 set -euo pipefail
 url=${1%/} out=$(realpath -m "$2")
 work=$(mktemp -d)

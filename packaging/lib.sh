@@ -16,9 +16,13 @@ refuse_node() { echo "cannot include this Node: $1. Pass an archive for Linux fr
 # node_version_of PROGRAM: takes the version from the address of its sources, because it may be of another architecture.
 node_version_of() { { grep -aom 1 'release/v[0-9][0-9.]*/' "$1" || true; } | sed -n '1s/[^0-9.]//gp'; }
 
-warn_of_old_node() { # PROGRAM
-  local included wanted
+# check_node_version PROGRAM: refuses a Node that can't run rackwatch, and warns of one that is older than .nvmrc.
+check_node_version() {
+  local included required wanted
   included=$(node_version_of "$1")
+  required=$(cd "$checkout" && node -p 'require("./package.json").engines.node.replace(">=", "")')
+  printf '%s\n' "$required" "${included:-$required}" | sort -CV ||
+    refuse_node "it is Node $included, and rackwatch needs $required or newer"
   wanted=$(<"$checkout/.nvmrc")
   printf '%s\n' "$wanted" "$included" | sort -CV || cat >&2 <<END
 warning: the packages include Node ${included:-of an unknown version}, which may lack the security fixes of $wanted.

@@ -17,7 +17,7 @@ licence=${node%/*/*}/LICENSE
 # The packages of NodeSource.
 [ -s "$licence" ] || licence=${node%/*/*}/share/doc/nodejs/copyright
 [ -s "$licence" ] || refuse_node 'it has no LICENSE beside its folder bin'
-warn_of_old_node "$node"
+check_node_version "$node"
 
 name=rackwatch-$version-linux-$architecture
 tree=$work/$name
