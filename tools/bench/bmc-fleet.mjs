@@ -9,8 +9,7 @@ import { stringify } from 'yaml';
 import { median } from './cost.mjs';
 import { cpuMsOf, megabytesOf } from './process.mjs';
 import { inRenders } from './prom-client.mjs';
-import { requireRelease } from './release.mjs';
-import { installNode, memoryLimitOfService, NODE_OF_RELEASE, programOfImage } from './shipped.mjs';
+import { memoryLimitOfService, programOfImage } from './shipped.mjs';
 import { scaled } from './short.mjs';
 
 /**
@@ -29,8 +28,6 @@ const CONCURRENT_READS = 32;
 const MIN_AGE_S = scaled(5, 1);
 /** Default interval of BMCs. */
 const INTERVAL_S = scaled(30, 2);
-/** The package of 0.4.0 had the command line of its image, and used the Node of the host. */
-const RELEASE = 'cb10dc5';
 
 export async function run(report) {
   const note = `${COUNT} BMCs of 43 sensors`;
@@ -42,10 +39,7 @@ export async function run(report) {
   report('bmc: memory before the first sweep', ours.idle, 'MB RSS', JSON.stringify(environment()));
   report('bmc: memory after the sweeps', ours.megabytes, 'MB RSS', note);
   report('bmc: peak memory', ours.peak, 'MB RSS', note, memoryLimitOfService());
-  const released = { ...programOfImage(requireRelease(RELEASE)), node: installNode(NODE_OF_RELEASE), env: {} };
-  const { failedAtFirst, peak } = await measureHealthy(released);
-  report('  relative to the package of 0.4.0', ours.peak / peak, 'of RSS', `${peak.toFixed(0)} MB`);
-  report('bmc: incomplete after the first sweep', ours.failedAtFirst, 'BMCs', `${failedAtFirst} with 0.4.0`, 0);
+  report('bmc: incomplete after the first sweep', ours.failedAtFirst, 'BMCs', note, 0);
   await measureMixed(report);
 }
 

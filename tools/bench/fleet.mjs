@@ -199,7 +199,6 @@ async function measurePromClient(count) {
   const server = createServer(async (_request, response) => void response.end(await registry.metrics()));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const peer = fork(file('peer.mjs'));
-  await once(peer, 'message');
   const fetchPage = async () => {
     peer.send({ url: `http://127.0.0.1:${server.address().port}` });
     await once(peer, 'message');

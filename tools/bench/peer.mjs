@@ -1,20 +1,6 @@
-import { createServer } from 'node:http';
 import { request } from 'undici';
-import { lxdText } from './text.mjs';
 
-/**
- * Client and server for benchmarks, in a separate process so that their CPU time is not measured. Serves `/N`, a text
- * with N series, and fetches requested pages.
- */
-
-const texts = new Map();
-
-const server = createServer((message, response) => {
-  const count = Number(message.url.slice(1));
-  if (!texts.has(count)) texts.set(count, Buffer.concat([...lxdText(count)]));
-  response.end(texts.get(count));
-});
-server.listen(0, '127.0.0.1', () => process.send({ port: server.address().port }));
+// Fetches the requested pages in a separate process, so that the CPU time of the client is not measured.
 
 process.on('message', async ({ url, gzip }) => {
   try {

@@ -1,7 +1,20 @@
 import { Gauge, Registry } from 'prom-client';
 import { cpuMsFor, median } from './cost.mjs';
 import { scaled } from './short.mjs';
-import { familyCount, labelNames, labelsOf, sampleOf } from './text.mjs';
+
+/** As many as in LXD 5.0. */
+const familyCount = 36;
+const labelNames = ['cpu', 'mode', 'name', 'project', 'type'];
+
+const labelsOf = (i) => ({
+  cpu: String(i % 8),
+  mode: 'system',
+  name: `instance-${i >> 3}`,
+  project: `project-${i % 9}`,
+  type: 'container',
+});
+
+const sampleOf = (i) => ((i * 7919) % 100_000) / 10;
 
 /** A prom-client registry with this many series, similar to those of LXD. */
 export function registryOf(count) {

@@ -33,8 +33,7 @@ function unpack(commit, folder) {
 
 function compile(cwd) {
   execFileSync(process.execPath, ['node_modules/typescript/bin/tsc', '--noCheck'], { cwd });
-  // Releases before 0.5.0 have no bundle.
-  if (existsSync(join(cwd, 'packaging/bundle.mjs'))) execFileSync(process.execPath, ['packaging/bundle.mjs'], { cwd });
+  execFileSync(process.execPath, ['packaging/bundle.mjs'], { cwd });
   writeFileSync(join(cwd, 'built'), '');
 }
 

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import { loadLab } from './labs.mjs';
+import { requireIsolation } from '../../test/support/labs/isolation.ts';
+import { missingFor } from '../../test/support/labs/needs.ts';
 
 /**
  * `npm run bench [-- [--short] AREA…]` runs all files of this folder that export `run(report)`, one after the other.
@@ -51,10 +52,8 @@ function failAfterTimeout(area) {
 }
 
 async function runOne(area) {
-  const { requireIsolation } = await loadLab('isolation');
   requireIsolation('npm run bench');
   if (isShort) failAfterTimeout(area);
-  const { missingFor } = await loadLab('needs');
   const { needs = [], run } = await import(`./${area}.mjs`);
   console.log(area);
   const missing = needs.flatMap(missingFor);

@@ -25,9 +25,8 @@ const COMPILED = {
 /**
  * Runs the programs side by side in real time. Each reads its own simulated cluster, is scraped every 15 s, and has one
  * viewer of the overview. Their scrapes are spread over the interval, so that they do not compete for the cores.
- * @param {Record<string, { command: string[], env?: object, size?: object, unknownSources?: string[] }>} programs
- * `size` is the size of its cluster. An older release doesn't get the sources that it would reject. Compilations are
- * only counted if the command has `--trace-opt`.
+ * @param {Record<string, { command: string[], env?: object, size?: object }>} programs
+ * `size` is the size of its cluster. Compilations are only counted if the command has `--trace-opt`.
  */
 export async function measureServers(programs) {
   const entries = Object.entries(programs);
@@ -48,11 +47,10 @@ export async function measureServers(programs) {
   }
 }
 
-export async function simulate({ size = {}, unknownSources = [] }, stops) {
+export async function simulate({ size = {} }, stops) {
   const rack = fork(join(import.meta.dirname, 'fleet-rack.mjs'), [JSON.stringify(size)]);
   stops.push(() => rack.disconnect());
   const [config] = await once(rack, 'message');
-  for (const name of unknownSources) delete config.sources[name];
   return config;
 }
 

@@ -3,9 +3,6 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './release.mjs';
 
-/** The Node with which the package of 0.4.0 runs. */
-export const NODE_OF_RELEASE = '20.20.2';
-
 export const nodeVersionOfImage = () =>
   /^FROM node:(.+)-slim$/m.exec(readFileSync(join(root, 'Dockerfile'), 'utf8'))[1];
 

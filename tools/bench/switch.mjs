@@ -1,4 +1,4 @@
-import { execFileSync, fork, spawn } from 'node:child_process';
+import { fork, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { stringify } from 'yaml';
 import { SnmpClient } from '../../dist/protocols/snmp/client.js';
 import * as mib from '../../dist/sources/switch/mib.js';
+import { recordC3750x } from '../../test/support/labs/snmp/c3750x.ts';
 import { cpuMsFor } from './cost.mjs';
 import { newestExporter } from './exporters.mjs';
 import { cpuMsOf, freePort } from './process.mjs';
@@ -91,9 +92,7 @@ async function stop(child) {
 function startAgent(home) {
   const data = join(home, 'data');
   mkdirSync(data);
-  const record = new URL('../../test/support/labs/snmp/c3750x.ts', import.meta.url).href;
-  const code = `import('${record}').then(({ recordC3750x }) => process.stdout.write(recordC3750x()))`;
-  writeFileSync(join(data, 'single.snmprec'), execFileSync(process.execPath, ['--import', 'tsx', '-e', code]));
+  writeFileSync(join(data, 'single.snmprec'), recordC3750x());
   const args = [`--data-dir=${data}`, `--cache-dir=${join(home, 'cache')}`];
   const owner = ['--process-user=root', '--process-group=root'];
   return spawn('snmpsimd', [...args, ...owner, `--agent-udpv4-endpoint=${AGENT.host}:${AGENT.port}`], {

@@ -10,9 +10,10 @@ import { App } from '../../dist/app.js';
 import { parseConfig } from '../../dist/config/problems.js';
 import { configSchema } from '../../dist/config/schema.js';
 import { sources } from '../../dist/sources/index.js';
+import * as rack from '../../test/support/labs/rack.ts';
 import { startExporter, sweep } from './bmc.mjs';
 import { detailFlags, serveExporter } from './frr.mjs';
-import { loadLab, withLabs } from './labs.mjs';
+import { withLabs } from './labs.mjs';
 import { exactCpuMsOf } from './process.mjs';
 import { scaled } from './short.mjs';
 
@@ -42,7 +43,6 @@ const labs = ['lxd', 'ceph', 'ovn', 'frr', 'bmc'];
 export const needs = [...labs, 'frr exporter', 'ipmi exporter'];
 
 export async function run(report) {
-  const rack = await loadLab('rack');
   await withLabs({ start: rack.startRack, stop: rack.stopRack }, async () => {
     const { members, sources: settings } = rack.rackConfig();
     const open = (name, settingsOverrides = {}) => {

@@ -39,7 +39,7 @@ function printByFamily(title: string, drives: readonly Result[]): void {
 }
 
 const [folder] = process.argv.slice(2);
-if (!folder) throw new Error('usage: tsx tools/drive-fleet/main.ts FOLDER');
+if (!folder) throw new Error('usage: node tools/drive-fleet/main.ts FOLDER');
 const results: Result[] = [];
 for (const sample of readSamples(folder)) results.push(await judge(sample));
 for (const [found, same] of Map.groupBy(results, (result) => result.found))

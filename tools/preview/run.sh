@@ -3,11 +3,11 @@
 set -eu
 here=$(dirname "$0")
 options=" ${*//=/ } "
-[[ $options != *' --help '* && $options != *' -h '* ]] || exec tsx "$@"
+[[ $options != *' --help '* && $options != *' -h '* ]] || exec node "$@"
 if [[ $options != *' --only pages '* && ! -d $here/node_modules/@grafana/prometheus ]]; then
   echo 'installing the components of Grafana, only before the first use: about 600 MB in tools/preview/node_modules'
   (cd "$here" && npm ci)
 fi
 # With a Prometheus of the user, the preview needs the network, and starts no simulated rack.
-[[ $options != *' --prometheus '* ]] || exec tsx "$@"
-exec "$here/../../test/support/labs/isolate.sh" tsx "$@"
+[[ $options != *' --prometheus '* ]] || exec node "$@"
+exec "$here/../../test/support/labs/isolate.sh" node "$@"

@@ -93,7 +93,7 @@ async function readPage(root: string, folder: string): Promise<string> {
 
 const [release, root] = process.argv.slice(2);
 if (!release || !root || !process.env['RACKWATCH_ISOLATED'])
-  throw new Error('usage: test/support/labs/isolate.sh npx tsx tools/smart-fixtures/main.ts debian12|debian13 ROOT');
+  throw new Error('usage: test/support/labs/isolate.sh node tools/smart-fixtures/main.ts debian12|debian13 ROOT');
 const bin = writeFiles(mocks, '#!/bin/bash\n');
 // The script calls smartctl by its path. The mount ends with the isolated run.
 execFileSync('mount', ['--bind', join(bin, 'smartctl'), '/usr/sbin/smartctl']);

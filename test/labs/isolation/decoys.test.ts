@@ -43,9 +43,9 @@ describeLab('isolation', () => {
 
   test.each([
     'npx vitest run --config test/vitest.config.ts --project labs labs/lxd/token',
-    'node tools/bench/run.mjs lxd',
-    'npx tsx tools/soak.ts',
-    'npx tsx tools/pictures/main.ts',
+    'node tools/bench/run.mjs fleet',
+    'node tools/soak.ts',
+    'node tools/pictures/main.ts',
   ])('%s refuses to start', async (command) => {
     const output = await amongDecoys('env', '-u', 'GITHUB_ACTIONS', ...command.split(' '));
     expect(output).toMatch(/only runs in isolation.*\nstatus 1\nreached: \[\]/s);

@@ -41,7 +41,7 @@ newer_releases_of() {
     services) echo services13 ;;
     vm) echo vm ;;
     # Only these parts of `.ci/run explore` use sid and experimental.
-    bench) echo frr103 services13 sid ;;
+    bench) echo frr103 sid ;;
     releases) echo ceph20 frr107 incus75 trixie sid ;;
   esac
 }

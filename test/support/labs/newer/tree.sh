@@ -4,7 +4,7 @@
 #   incus6 ceph18 ovn25 frr103   Debian 13 (Incus 6.0.4 and the last LXD, Ceph 18.2.7, OVN 25.03, FRR 10.3 with sshd and frr_exporter 1.4)
 #   services13                   Debian 13 (unbound 1.22, NSD 4.12, HAProxy 3.0)
 #   minimal12 minimal13          Debian 12 and 13 with systemd, without Node but with its libraries, for the Debian package
-#   systemd13                    Debian 13 (systemd 257) with Node 20.19, which the package of 0.4.0 needs
+#   systemd13                    Debian 13 (systemd 257) with manual pages and shell completion
 #   bare12 bare13                minimal12 and minimal13 with sudo. apt can install the packages of the README without a network
 #   lintian12                    Debian 12 with lintian, whose modules could require an upgrade of the host's Perl
 #   incus7                       Debian 13 with backports (Incus 7.0.2)
@@ -112,7 +112,7 @@ create() {
     lintian12) copy_tree base-bookworm; install_packages lintian ;;
     minimal12) copy_tree base-bookworm; install_packages systemd systemd-sysv libatomic1 ;;
     minimal13) copy_tree base-trixie; install_packages systemd systemd-sysv libatomic1 ;;
-    systemd13) copy_tree minimal13; install_packages nodejs man-db bash-completion ;;
+    systemd13) copy_tree minimal13; install_packages man-db bash-completion ;;
     bare12 | bare13) copy_tree "minimal${name#bare}"; install_packages sudo; cache_monitoring ;;
     *) echo "unknown tree $name" >&2; exit 2 ;;
   esac
