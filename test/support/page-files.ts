@@ -12,9 +12,9 @@ export async function expectPagesWithFiles(get: (path: string) => Promise<string
   for (const file of files)
     for (const [, imported = ''] of (await get(file)).matchAll(/^import .* from '(.+)';$/gm))
       files.add(posix.join(posix.dirname(file), imported));
-  // Earlier releases have format.js in `ui`.
-  const format = expect.stringMatching(/^\/assets\/(usage|ui)\/format\.js$/);
-  expect([...files]).toEqual(expect.arrayContaining(['/assets/style.css', '/assets/idiomorph.js', format]));
+  expect([...files]).toEqual(
+    expect.arrayContaining(['/assets/style.css', '/assets/idiomorph.js', '/assets/usage/format.js']),
+  );
 }
 
 /** Returns the body of a URL, and fails unless the status is 200. @param login `USER:PASSWORD` */

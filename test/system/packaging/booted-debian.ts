@@ -30,8 +30,8 @@ async function boot(tree: string, files: readonly string[], env: Readonly<Record
     inside,
     get,
     /** Starts the simulated cluster of an installed package, and returns the options of `init` for it. */
-    async startCluster(installed: string, node = `${installed}/node/node`): Promise<string> {
-      await inside(`systemd-run ${node} /root/demo-lxd.mjs ${installed} /srv`);
+    async startCluster(installed: string): Promise<string> {
+      await inside(`systemd-run ${installed}/node/node /root/demo-lxd.mjs ${installed} /srv`);
       return until(() => inside('cat /srv/options'), { what: 'the simulated cluster', timeoutMs: 180_000 });
     },
     async expectPages(): Promise<void> {

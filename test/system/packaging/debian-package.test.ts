@@ -11,7 +11,7 @@ import { expectPagesWithFiles } from '../../support/page-files.ts';
 import { type BootedDebian, bootDebian } from './booted-debian.ts';
 import { buildPackages } from './packages.ts';
 
-/** By its arguments, because Node 24 names its process MainThread. */
+/** By its arguments, because Node names its process MainThread. */
 const FIND_SERVE = "pgrep -f 'main[.]js serve'";
 
 describeLab('debian package', () => {

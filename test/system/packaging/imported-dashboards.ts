@@ -1,15 +1,14 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type BuiltDashboard, contentPanels } from '../../dashboards/built.ts';
 import { resolveVariables, runTarget } from '../../labs/dashboards/grafana.ts';
 import type { BootedDebian } from './booted-debian.ts';
-import { read } from './upgrade.ts';
 
 /** The dashboards of the installed package, as a Grafana would keep them. */
 export function importDashboards({ hostPath }: BootedDebian): readonly BuiltDashboard[] {
   const folder = hostPath('/usr/share/rackwatch/dashboards');
   const files = readdirSync(folder).filter((file) => file.endsWith('.json'));
-  return files.map((file) => JSON.parse(read(join(folder, file))));
+  return files.map((file) => JSON.parse(readFileSync(join(folder, file), 'utf8')));
 }
 
 /** The queries of graphs that have a current value. */

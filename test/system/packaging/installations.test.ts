@@ -1,7 +1,8 @@
-import { copyFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { version } from '../../../src/version.ts';
 import { adapt, block, installPackage, installTarball } from '../../docs/recipes.ts';
+import { LATEST_RELEASE } from '../../released/releases.ts';
 import { describeLab, until } from '../../support/labs/lab.ts';
 import { bootDebian } from './booted-debian.ts';
 import { buildPackages, buildReleasedPackage } from './packages.ts';
@@ -37,14 +38,12 @@ describeLab('debian package', () => {
     expect(await inside('cd /var/lib/rackwatch; stat -c %U kept state.json')).toBe('rackwatch\nrackwatch\n');
   });
 
-  test('the package of 0.4.0 upgrades with its configuration and state, and can return', async () => {
-    const [old, { deb }] = [await buildReleasedPackage('cb10dc5'), await buildPackages()];
-    const { expectPages, get, hostPath, inside, startCluster } = await boot('systemd13', old, deb);
-    // The old package uses the Node of the host, and that of Debian can't run the libraries of this checkout.
-    copyFileSync(process.execPath, hostPath('/usr/bin/node'));
-    const install = (file: string) => inside(`apt install --yes --allow-downgrades ./${basename(file)}`);
+  test('the package of the latest release upgrades with its configuration and state', async () => {
+    const [old, { deb }] = [await buildReleasedPackage(LATEST_RELEASE), await buildPackages()];
+    const { expectPages, get, inside, startCluster } = await boot('systemd13', old, deb);
+    const install = (file: string) => inside(`apt install --yes ./${basename(file)}`);
     await install(old);
-    const options = await startCluster('/usr/share/rackwatch', '/usr/bin/node');
+    const options = await startCluster('/usr/share/rackwatch');
     await inside(`rackwatch init --config /etc/rackwatch/rackwatch.yaml ${options}
       sed -i 's|^sources:|&\\n  nginx: { servers: [{ name: dead, url: "http://127.0.0.1:1/" }] }|' /etc/rackwatch/rackwatch.yaml
       echo SITE=own >>/etc/default/rackwatch; rackwatch check; systemctl restart rackwatch`);
@@ -52,7 +51,7 @@ describeLab('debian package', () => {
     const observe = async () => {
       await expectPages();
       return {
-        program: await inside('readlink /proc/$(systemctl show -P MainPID rackwatch)/exe'),
+        version: /^rackwatch_build_info.*version="(.+?)"/m.exec(await get('/metrics'))?.[1],
         since: await until(async () => startOfFault.exec(await get('/metrics'))?.[1], { what: 'the fault' }),
         files: await inside('find /etc/rackwatch /etc/default/rackwatch -type f | sort | xargs sha256sum'),
         unreadable: await inside('find /var/lib/rackwatch -name "*.unreadable-*"'),
@@ -60,8 +59,6 @@ describeLab('debian package', () => {
     };
     const before = await observe();
     await install(deb);
-    expect(await observe()).toEqual({ ...before, program: '/usr/lib/rackwatch/node\n' });
-    await install(old);
-    expect(await observe()).toEqual(before);
+    expect(await observe()).toEqual({ ...before, version });
   });
 });

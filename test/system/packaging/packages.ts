@@ -50,6 +50,6 @@ export async function buildReleasedPackage(commit: string): Promise<string> {
   const config = JSON.parse(readFileSync(configFile, 'utf8'));
   config.compilerOptions.noCheck = true;
   writeFileSync(configFile, JSON.stringify(config));
-  await buildIn(checkout, 'package:deb', [folder]);
+  await buildIn(checkout, 'package', [folder]);
   return fileIn(folder, '.deb');
 }

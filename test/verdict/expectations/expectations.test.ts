@@ -357,8 +357,6 @@ test('reads the state file of a release without these times, and keeps its missi
   now += HOUR;
   expect(see(it, lacking)).toEqual([]);
   it.close();
-  // The earlier release only accepts these keys.
-  expect(Object.keys(JSON.parse(readFileSync(file, 'utf8'))).sort()).toEqual(['sources', 'things', 'version']);
 });
 
 test('renames an unreadable state file, except in commands that only read', () => {

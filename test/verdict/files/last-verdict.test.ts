@@ -27,7 +27,7 @@ test('the fields of a released file get their internal names', () => {
   expect(['lost', 'many', 'isAbsent'].filter((field) => fields.has(field))).toEqual([]);
 });
 
-test('the file has all that the release wrote, so that a rollback can read it', () => {
+test('nothing of a released file is lost when it is written again', () => {
   const stateFile = newStateFile();
   store().write(stateFile, { verdict: readReleased(), atMs: released.atMs });
   expect(readJson(`${stateFile}.verdict`)).toMatchObject(released);

@@ -84,7 +84,6 @@ test('the files of aac7411 accept the sensors that are faulty at the upgrade, wi
     copyFileSync(pathOf('aac7411', `state/state.json${suffix}`), file + suffix);
   const line = '{"check":"BmcSensorCritical","thing":"sensors.orilla","untilMs":32503679999000,"state":"broken"}\n';
   appendFileSync(`${file}.accepted`, line);
-  const before = readFileSync(`${file}.accepted`, 'utf8');
   const { atMs } = JSON.parse(readFileSync(`${file}.verdict`, 'utf8'));
   const orilla = (...names: readonly string[]) => {
     const faultySensors = names.map((name) => ({ name, number: '1', health: 'critical', thresholds: {} }));
@@ -99,6 +98,4 @@ test('the files of aac7411 accept the sensors that are faulty at the upgrade, wi
   const cpu = ['CPU of orilla', 1_798_273_635_414, 32_503_679_999_000];
   expect(scrapeAfterStart(atMs + 1000, 'CPU')).toEqual([cpu]);
   expect(scrapeAfterStart(atMs + 2000, 'CPU', 'PCH')).toEqual([['PCH of orilla', atMs + 2000, undefined], cpu]);
-  // After a rollback, the earlier release finds its lines.
-  expect(readFileSync(`${file}.accepted`, 'utf8').startsWith(before)).toBe(true);
 });
