@@ -27,7 +27,7 @@ const check = (port: number, host = '127.0.0.1'): Promise<number> =>
 
 test('a server that rejects the request is alive', async () => {
   const guarded = await listen(createHttpServer((_request, response) => response.writeHead(401).end()));
-  const { certificate: cert, key } = createIdentity({ commonName: 'rack', usage: 'server' });
+  const { certificate: cert, key } = await createIdentity({ commonName: 'rack', usage: 'server' });
   const encrypted = await listen(createTlsServer({ cert, key, requestCert: true }));
   expect(await Promise.all([guarded, encrypted].map((port) => check(port)))).toEqual([0, 0]);
 });

@@ -2,9 +2,9 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { createIdentity } from '../src/self-signed.ts';
 
-test('a server certificate is valid for its hosts, signed by itself and no authority', () => {
+test('a server certificate is valid for its hosts, signed by itself and no authority', async () => {
   const hosts = ['abydos', '127.0.0.1', '::1'];
-  const identity = createIdentity({ commonName: 'root@abydos', usage: 'server', hosts });
+  const identity = await createIdentity({ commonName: 'root@abydos', usage: 'server', hosts });
   const certificate = new X509Certificate(identity.certificate);
   expect(certificate.subject).toBe('O=rackwatch\nCN=root@abydos');
   expect(certificate.issuer).toBe(certificate.subject);
@@ -20,13 +20,15 @@ test('a server certificate is valid for its hosts, signed by itself and no autho
   expect(certificate.checkPrivateKey(createPrivateKey(identity.key))).toBe(true);
 });
 
-test('formats an IPv6 address with groups on both sides', () => {
-  const { certificate } = createIdentity({ commonName: 'x', usage: 'server', hosts: ['2001:db8::1:2'] });
+test('formats an IPv6 address with groups on both sides', async () => {
+  const { certificate } = await createIdentity({ commonName: 'x', usage: 'server', hosts: ['2001:db8::1:2'] });
   expect(new X509Certificate(certificate).checkIP('2001:db8::1:2')).toBe('2001:db8::1:2');
 });
 
-test('a certificate is valid now and unique', () => {
-  const [one, other] = [0, 1].map(() => createIdentity({ commonName: 'rackwatch', usage: 'client' }));
+test('a certificate is valid now and unique', async () => {
+  const [one, other] = await Promise.all(
+    [0, 1].map(() => createIdentity({ commonName: 'rackwatch', usage: 'client' })),
+  );
   const certificate = new X509Certificate(one?.certificate ?? '');
   expect(new Date(certificate.validFrom).getTime()).toBeLessThan(Date.now());
   expect(new Date(certificate.validTo).getTime()).toBeGreaterThan(Date.now() + 86_400_000);

@@ -25,7 +25,7 @@ export async function openReceivers(): Promise<Receivers> {
     writeFileSync(join(folder, name), text);
     return join(folder, name);
   };
-  const identity = createIdentity({ commonName: 'mail', usage: 'server', hosts: ['127.0.0.1'] });
+  const identity = await createIdentity({ commonName: 'mail', usage: 'server', hosts: ['127.0.0.1'] });
   const inbox = await openInbox({ ...identity, user: USER, password: PASSWORD });
   return {
     inbox,

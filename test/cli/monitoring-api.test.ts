@@ -9,7 +9,7 @@ import { createIdentity } from '../../src/self-signed.ts';
 import { temporaryFolder } from '../support/temporary.ts';
 import { runCommand } from './run-command.ts';
 
-const identity = createIdentity({ commonName: 'monitoring', usage: 'server', hosts: ['127.0.0.1'] });
+const identity = await createIdentity({ commonName: 'monitoring', usage: 'server', hosts: ['127.0.0.1'] });
 const basic = (login: string) => `Basic ${Buffer.from(login).toString('base64')}`;
 
 /** Records the requests, and answers each with status 500. */

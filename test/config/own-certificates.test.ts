@@ -7,16 +7,20 @@ import { configFile } from '../cli/program.ts';
 import { runCommand } from '../cli/run-command.ts';
 import { temporaryFile } from '../support/temporary.ts';
 
-function writeIdentity(validDays: number) {
-  const { certificate, fingerprint, key } = createIdentity({ commonName: 'rackwatch', usage: 'client', validDays });
+async function writeIdentity(validDays: number) {
+  const { certificate, fingerprint, key } = await createIdentity({
+    commonName: 'rackwatch',
+    usage: 'client',
+    validDays,
+  });
   const files = { certificate: temporaryFile('client.crt'), key_file: temporaryFile('client.key') };
   writeFileSync(files.certificate, certificate);
   writeFileSync(files.key_file, key);
   return { files, fingerprint: fingerprint.slice(0, 12) };
 }
 
-test('lists each client certificate once, except the main one of LXD', () => {
-  const [main, metrics, other] = [1, 2, 3].map((days) => writeIdentity(days).files);
+test('lists each client certificate once, except the main one of LXD', async () => {
+  const [main, metrics, other] = await Promise.all([1, 2, 3].map(async (days) => (await writeIdentity(days)).files));
   const sources = { frr: { lxd: main }, lxd: { ...main, metrics }, nginx: { servers: [other, other] } };
   const config = { sources, links: { certificate: '/nowhere' } } as unknown as Config;
   expect(listOwnCertificates(config).map(({ name }) => name)).toEqual([
@@ -26,7 +30,7 @@ test('lists each client certificate once, except the main one of LXD', () => {
 });
 
 test('a client certificate for OVN that expires has a metric and findings, also while OVN does not answer', async () => {
-  const { files, fingerprint } = writeIdentity(5);
+  const { files, fingerprint } = await writeIdentity(5);
   const ovn = { northbound: [`unix:${temporaryFile('socket')}`], tls: { authority: files.certificate, ...files } };
   const { stdout } = await runCommand('dump', '--config', configFile(JSON.stringify({ sources: { ovn } })));
   const labels = `kind="own",name="sources.ovn.tls",fingerprint="${fingerprint}"`;

@@ -17,9 +17,9 @@ const hash = '$2a$10$N9qo8uLOickgx2ZMRZoMyeIjZAgcfl7p92ldGxad68LJZdL17lhWy';
  */
 export function testWebConfigs(lab: AlertLab): void {
   let folder: string;
-  beforeAll(() => {
+  beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'rackwatch-web-'));
-    const { certificate, key } = createIdentity({ commonName: 'web', usage: 'server', hosts: ['127.0.0.1'] });
+    const { certificate, key } = await createIdentity({ commonName: 'web', usage: 'server', hosts: ['127.0.0.1'] });
     writeFileSync(join(folder, 'web.crt'), certificate);
     writeFileSync(join(folder, 'web.key'), key);
   });

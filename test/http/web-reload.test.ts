@@ -12,7 +12,7 @@ test('applies an edited file when its certificate appears, and logs the error on
   vi.useFakeTimers({ toFake: ['performance'] });
   onTestFinished(() => void vi.useRealTimers());
   const file = temporaryFile('web.yml');
-  const { certificate, key } = createIdentity({ commonName: 'server', usage: 'server' });
+  const { certificate, key } = await createIdentity({ commonName: 'server', usage: 'server' });
   writeFileSync(file, stringify({ tls_server_config: { cert: certificate, key } }));
   const web = loadWebConfig(file);
   const server = Fastify({ https: web.tls ?? {} });

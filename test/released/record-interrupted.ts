@@ -44,7 +44,7 @@ export async function recordEdits(load: Load, file: string, config: Config, dest
 /** Records the pending key of an `init` whose token gets no response. A placeholder replaces the private key. */
 export async function interruptEnrolment(load: Load, destination: string): Promise<void> {
   const [{ enrol }, { setPendingKey }] = await Promise.all(['cli/init/enrol', 'cli/init/pending-key'].map(load));
-  const { certificate: cert, fingerprint, key } = createIdentity({ commonName: 'lxd', usage: 'server' });
+  const { certificate: cert, fingerprint, key } = await createIdentity({ commonName: 'lxd', usage: 'server' });
   const server = createServer({ cert, key }, ({ method, socket }, response) =>
     method === 'POST' ? socket.destroy() : response.end('{"type":"sync","metadata":{"auth":"untrusted"}}'),
   );

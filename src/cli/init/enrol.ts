@@ -24,7 +24,7 @@ export async function enrol(token: TrustToken, endpoints: readonly string[], fol
   const tokenDigest = createHash('sha256').update(token.text).digest('hex');
   const earlier = readPendingKey(folder);
   const isRepeated = earlier?.tokenDigest === tokenDigest;
-  const identity = isRepeated ? earlier.identity : createIdentity({ commonName: 'rackwatch', usage: 'client' });
+  const identity = isRepeated ? earlier.identity : await createIdentity({ commonName: 'rackwatch', usage: 'client' });
   const key: PendingKey = { version: 1, endpoint, pin, tokenDigest, identity };
   setPendingKey(folder, key);
   const refusal = await withServer(endpoint, pin, identity, (server) => redeem(token, server));

@@ -1,5 +1,12 @@
+import type { Identity } from '../../self-signed.ts';
 import { isStandalone } from '../rack.ts';
 import type { RackState } from '../state.ts';
+
+/** Certificates that only the API reports. TLS connections use other ones. */
+export interface ReportedCertificates {
+  readonly clients: readonly { readonly name: string; readonly valid: Identity; readonly expiring: Identity }[];
+  readonly expiringCluster: Identity;
+}
 
 /** A request to the simulated LXD API. `member` is the cluster member that handles it. */
 export interface ApiRequest {
@@ -12,6 +19,7 @@ export interface ApiRequest {
   readonly addresses: ReadonlyMap<string, string>;
   readonly certificate: string;
   readonly fingerprint: string;
+  readonly reportedCertificates: ReportedCertificates;
 }
 
 export const projectOf = ({ query }: Pick<ApiRequest, 'query'>): string => query.get('project') ?? 'default';

@@ -2,7 +2,6 @@ import { homeServer } from '../home-server.ts';
 import { hostCpu, hostLoadOf, hostMemoryBytes } from '../load.ts';
 import { isStandalone, members, voters } from '../rack.ts';
 import { apiExtensions } from './api-extensions.ts';
-import { expiringClusterCertificate } from './certificates.ts';
 import { ApiError, type ApiRequest } from './request.ts';
 import { resourcesOfPool, storagePools } from './storage.ts';
 
@@ -64,7 +63,7 @@ const commonEnvironment = {
 };
 
 /** `GET /1.0` */
-export function showServer({ addresses, certificate, fingerprint, member, state }: ApiRequest) {
+export function showServer({ addresses, certificate, fingerprint, member, reportedCertificates, state }: ApiRequest) {
   const address = addresses.get(member)?.replace('https://', '') as string;
   return {
     config: {
@@ -83,7 +82,9 @@ export function showServer({ addresses, certificate, fingerprint, member, state 
     client_certificate: true,
     environment: {
       addresses: [isStandalone ? address.replace('127.0.0.1', homeServer.address) : address],
-      certificate: state.faults.expiringCertificates.has('cluster') ? expiringClusterCertificate() : certificate,
+      certificate: state.faults.expiringCertificates.has('cluster')
+        ? reportedCertificates.expiringCluster.certificate
+        : certificate,
       certificate_fingerprint: fingerprint,
       ...commonEnvironment,
       ...(state.server === 'incus' ? { server: 'incus', server_version: '7.0.2' } : {}),

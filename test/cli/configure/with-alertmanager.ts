@@ -59,7 +59,7 @@ export function testConfiguredFiles(lab: AlertLab): void {
   });
 
   test('each receiver gets an alert with its secret and the link to the runbook', async () => {
-    const identity = createIdentity({ commonName: 'mail', usage: 'server', hosts: ['127.0.0.1'] });
+    const identity = await createIdentity({ commonName: 'mail', usage: 'server', hosts: ['127.0.0.1'] });
     const [inbox, sink] = [await openInbox({ ...identity, user: 'ops', password: SECRET }), await openHttpSink()];
     onTestFinished(() => inbox.close().then(sink.close));
     const entries = allReceivers(sink.url, `127.0.0.1:${inbox.smtpPort}`).filter((entry) => !('pushover' in entry));

@@ -9,8 +9,8 @@ import { createIdentity } from '../../../src/self-signed.ts';
 import { configFile } from '../program.ts';
 import { withAddresses } from './fake-platform.ts';
 
-const identity = createIdentity({ commonName: 'cluster', usage: 'server', hosts: ['cluster'] });
-const client = createIdentity({ commonName: 'rackwatch', usage: 'client' });
+const identity = await createIdentity({ commonName: 'cluster', usage: 'server', hosts: ['cluster'] });
+const client = await createIdentity({ commonName: 'rackwatch', usage: 'client' });
 
 export interface ChangingMember {
   name: string;

@@ -6,7 +6,7 @@ import { systemLookups } from '../../../src/cli/init/lookups.ts';
 import { createIdentity } from '../../../src/self-signed.ts';
 import { startFakeManager } from '../../support/fakes/ceph-manager.ts';
 
-const { certificate: cert, key } = createIdentity({ commonName: 'ovn', usage: 'server' });
+const { certificate: cert, key } = await createIdentity({ commonName: 'ovn', usage: 'server' });
 
 const answerWith = (text: string) => (socket: Socket) =>
   socket

@@ -14,7 +14,7 @@ import { generousTimeout } from '../../support/eventually.ts';
 import { temporaryFile, temporaryFolder } from '../../support/temporary.ts';
 import { runCommand } from '../run-command.ts';
 
-const { certificate: cert, fingerprint, key } = createIdentity({ commonName: 'lxd', usage: 'server' });
+const { certificate: cert, fingerprint, key } = await createIdentity({ commonName: 'lxd', usage: 'server' });
 
 const content = { client_name: 'rackwatch', fingerprint, addresses: ['192.0.2.11:8443'], secret: 'f9955c7a' };
 const encode = (value: object) => Buffer.from(JSON.stringify(value)).toString('base64');

@@ -23,7 +23,7 @@ const LINK = /http:\/\/10\.0\.0\.5:9947\/week\?week=\d{4}-W\d\d/;
 export function testWeeklyMessages(lab: AlertLab): void {
   test('the weekly report reaches each kind of receiver that asks for it, with foreign text as text', async () => {
     moveToNoon();
-    const identity = createIdentity({ commonName: 'mail', usage: 'server', hosts: ['127.0.0.1'] });
+    const identity = await createIdentity({ commonName: 'mail', usage: 'server', hosts: ['127.0.0.1'] });
     const [inbox, sink] = [await openInbox({ ...identity, user: 'ops', password: SECRET }), await openSink()];
     onTestFinished(inbox.close);
     const caFile = temporaryFile('ca.crt');

@@ -28,8 +28,8 @@ async function expectUntrusted(ask: (path: string) => Promise<Answer>): Promise<
 test('a client without a certificate only learns that it is not trusted', () =>
   expectUntrusted((path) => rack.ask(path, 'abydos', {})));
 
-test('a client with an unknown certificate gets the same response', () => {
-  const { certificate, key } = createIdentity({ commonName: 'rackwatch', usage: 'client' });
+test('a client with an unknown certificate gets the same response', async () => {
+  const { certificate, key } = await createIdentity({ commonName: 'rackwatch', usage: 'client' });
   return expectUntrusted((path) => rack.ask(path, 'langara', { cert: certificate, key }));
 });
 

@@ -90,5 +90,5 @@ test('the event stream of a dead member goes silent, and is reset when the membe
 });
 
 test('an untrusted client receives no events', async () => {
-  await expect(follow(0, createIdentity({ commonName: 'nobody', usage: 'client' }))).rejects.toThrow();
+  await expect(follow(0, await createIdentity({ commonName: 'nobody', usage: 'client' }))).rejects.toThrow();
 });

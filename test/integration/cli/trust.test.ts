@@ -14,7 +14,11 @@ import { generousTimeout } from '../../support/eventually.ts';
 const DOMAIN = 'incus.example.net';
 const acme = { 'acme.domain': DOMAIN };
 const issue = (commonName: string, host = DOMAIN) => createIdentity({ commonName, usage: 'server', hosts: [host] });
-const [first, renewed, foreign] = [issue('first'), issue('renewed'), issue('foreign', 'other.example.net')];
+const [first, renewed, foreign] = [
+  await issue('first'),
+  await issue('renewed'),
+  await issue('foreign', 'other.example.net'),
+];
 
 /** Each certificate is its own CA here. test/system/incus/certificate.test.ts has a real chain. */
 const installCa = () =>
@@ -47,7 +51,7 @@ test('with ACME, a renewal needs nothing, and each member is verified by CA and 
   cluster.replaceCertificate(renewed);
   expect(await examine(file)).toMatchObject({ isRead: true, refused: [], warns: false });
   expect((await runInit({ config: file })).output).toContain(`Verified by the name ${DOMAIN}`);
-  for (const certificate of [foreign, issue('unknown CA')]) {
+  for (const certificate of [foreign, await issue('unknown CA')]) {
     cluster.replaceCertificate(certificate, 1);
     expect(await examine(file)).toMatchObject({ isRead: true, refused: ['m2'] });
   }

@@ -77,10 +77,10 @@ test.each([
 const names = ['server', 'client', 'stranger'] as const;
 
 /** Certificates of the server, of a trusted client, and of another client. */
-function identities() {
+async function identities() {
   const folder = dirname(temporaryFile('x'));
-  const made = names.map((name) => {
-    const identity = createIdentity({
+  const made = names.map(async (name) => {
+    const identity = await createIdentity({
       commonName: name,
       usage: name === 'server' ? 'server' : 'client',
       hosts: ['127.0.0.1', `${name}.example`, '2001:db8::1'],
@@ -89,13 +89,13 @@ function identities() {
     writeFileSync(join(folder, `${name}.key`), identity.key);
     return [name, { cert: identity.certificate, key: identity.key }] as const;
   });
-  return { folder, ...Object.fromEntries(made) } as { folder: string } & Record<
+  return { folder, ...Object.fromEntries(await Promise.all(made)) } as { folder: string } & Record<
     (typeof names)[number],
     { cert: string; key: string }
   >;
 }
 
-const identity = identities();
+const identity = await identities();
 
 /** Result for each client with this configuration: a status, or `refused`. */
 async function answers(tls: object, clients: Readonly<Record<string, object>>) {

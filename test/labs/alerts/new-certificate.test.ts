@@ -9,7 +9,7 @@ import { temporaryFile } from '../../support/temporary.ts';
 const oldPin = { server_certificate: undefined, server_fingerprint: 'a'.repeat(64) };
 
 async function routersBehindOldPin() {
-  const { endpoints } = await startTlsCluster(createIdentity({ commonName: 'cluster', usage: 'server' }));
+  const { endpoints } = await startTlsCluster(await createIdentity({ commonName: 'cluster', usage: 'server' }));
   const token_file = temporaryFile('token');
   writeFileSync(token_file, 'hunter2');
   const routers = ['frr1', 'frr2', 'frr3'].map((name) => ({ name, lxd: { project: 'infra', instance: name } }));

@@ -163,7 +163,7 @@ test('a server with a pinned certificate is not contacted without TLS', async ()
 });
 
 test('a server that prefers HTTP/2 is read with HTTP/1.1', async () => {
-  const { certificate, key } = createIdentity({ commonName: 'server', usage: 'server', hosts: ['127.0.0.1'] });
+  const { certificate, key } = await createIdentity({ commonName: 'server', usage: 'server', hosts: ['127.0.0.1'] });
   const server = createSecureServer({ cert: certificate, key, allowHTTP1: true }, (request, response) =>
     response.end(request.httpVersion),
   );

@@ -25,7 +25,7 @@ test('prefers the server that responded last', async () => {
   await Promise.all([cluster.close(), busy.close(), ready.close()]);
 });
 
-const identity = createIdentity({ commonName: 'rackwatch', usage: 'client' });
+const identity = await createIdentity({ commonName: 'rackwatch', usage: 'client' });
 
 test.each([
   ['keeps the endpoints for an identity that only reads the metrics', { metrics: { identity } }, 1],

@@ -5,7 +5,7 @@ import { readRights } from '../../../src/protocols/lxd/rights.ts';
 import { createIdentity } from '../../../src/self-signed.ts';
 import { commandsInManual } from '../../support/labs/read-only.ts';
 
-const { certificate, fingerprint } = createIdentity({ commonName: 'rackwatch', usage: 'client' });
+const { certificate, fingerprint } = await createIdentity({ commonName: 'rackwatch', usage: 'client' });
 const recipe = commandsInManual('Read-only access on Incus').split('"')[1]?.replace('FINGERPRINT', fingerprint) ?? '';
 
 const incus6 = ['authorization_scriptlet'];

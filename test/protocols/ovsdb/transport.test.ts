@@ -29,7 +29,8 @@ test('reports a TLS port that is used without TLS', async () => {
 test('reports a port without TLS that is used with TLS', async () => {
   const remote = { kind: 'ssl', host: '127.0.0.1', port: await startClosingServer() } as const;
   const authority = temporaryFile('ca.pem');
-  writeFileSync(authority, createIdentity({ commonName: 'ca', usage: 'server', hosts: ['127.0.0.1'] }).certificate);
+  const { certificate } = await createIdentity({ commonName: 'ca', usage: 'server', hosts: ['127.0.0.1'] });
+  writeFileSync(authority, certificate);
   const files = { authority, client: undefined, serverNames: [] };
   const stream = connect(remote, files, generousTimeout());
   await expect(stream).rejects.toMatchObject({

@@ -14,8 +14,8 @@ import { temporaryFolder } from '../../support/temporary.ts';
 afterEach(() => void vi.unstubAllEnvs());
 
 const issue = (commonName: string) => createIdentity({ commonName, usage: 'server', hosts: ['127.0.0.1'] });
-const site = issue('site');
-const other = issue('other');
+const site = await issue('site');
+const other = await issue('other');
 
 async function startSite(): Promise<string> {
   const { close, port } = await listen(

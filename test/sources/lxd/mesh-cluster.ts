@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { createReportedCertificates } from '../../../src/demo/lxd/certificates.ts';
 import { EventServer } from '../../../src/demo/lxd/events.ts';
 import { createMemberServer } from '../../../src/demo/lxd/server.ts';
 import { members } from '../../../src/demo/rack.ts';
@@ -21,8 +22,9 @@ interface Address {
 export const memberNames = members.map(({ name }) => name);
 
 const serverIdentity = () => createIdentity({ commonName: 'root@a', usage: 'server', hosts: ['a'], curve: 'P-256' });
-const [identity, stranger] = [serverIdentity(), serverIdentity()];
-const client = createIdentity({ commonName: 'rackwatch', usage: 'client', curve: 'P-256' });
+const [identity, stranger] = [await serverIdentity(), await serverIdentity()];
+const reportedCertificates = await createReportedCertificates();
+const client = await createIdentity({ commonName: 'rackwatch', usage: 'client', curve: 'P-256' });
 
 /** The LXD of the demo, whose members listen on a mesh, which they list as their address, and on a front network. */
 export class MeshCluster {
@@ -61,7 +63,14 @@ export class MeshCluster {
 
   async #addAddress(member: string, initialReach: Reach): Promise<Address> {
     const port = await freePort();
-    const common = { member, state: this.state, events: this.#events, addresses: this.#listed, eventWaitMs: 10_000 };
+    const common = {
+      member,
+      reportedCertificates,
+      state: this.state,
+      events: this.#events,
+      addresses: this.#listed,
+      eventWaitMs: 10_000,
+    };
     const set = async (reach: Reach) => {
       await this.#running.get(port)?.close();
       this.#running.delete(port);

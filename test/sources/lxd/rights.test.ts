@@ -11,7 +11,7 @@ import { commandsInManual } from '../../support/labs/read-only.ts';
 import { collectOnce } from './collect.ts';
 import { type Answers, cluster, serveLxd } from './fake-cluster.ts';
 
-const { certificate, fingerprint } = createIdentity({ commonName: 'rackwatch', usage: 'client' });
+const { certificate, fingerprint } = await createIdentity({ commonName: 'rackwatch', usage: 'client' });
 const info = cluster['/1.0'] as { environment: object };
 
 const full = { 'core.https_address': ':8443' };

@@ -12,7 +12,7 @@ const [HTTP, HTTPS] = ['http://site.example', 'https://site.example'];
 
 /** The ports that end with 443 have TLS. */
 async function openSite(answer: RequestListener, keys: object = {}, validDays = 90) {
-  const { certificate: cert, key } = createIdentity({
+  const { certificate: cert, key } = await createIdentity({
     commonName: 'site',
     usage: 'server',
     hosts: ['site.example'],

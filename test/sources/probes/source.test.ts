@@ -23,7 +23,7 @@ const once = (network: Network, target: unknown) => openProbes(network, { target
 const failing = (code: string) => Object.assign(new Error(code), { code });
 
 async function secure(options: object = {}, serverOptions: object = {}) {
-  const { certificate: cert, key } = createIdentity({
+  const { certificate: cert, key } = await createIdentity({
     commonName: 'site',
     usage: 'server',
     hosts: ['site.example'],

@@ -28,7 +28,7 @@ async function openInternet(hosts: readonly string[]) {
     requests.push({ host, path: pathname + search, headers: request.rawHeaders.join('\n'), body: await text(request) });
     response.writeHead(200, { 'content-type': 'application/json', connection: 'close' }).end(ANSWER);
   };
-  const { certificate: cert, key } = createIdentity({ commonName: 'internet', usage: 'server', hosts });
+  const { certificate: cert, key } = await createIdentity({ commonName: 'internet', usage: 'server', hosts });
   const tlsServer = createTlsServer({ cert, key }, record);
   const server = createServer(record).on('connect', (_request, socket) => {
     socket.write('HTTP/1.1 200 OK\r\n\r\n');

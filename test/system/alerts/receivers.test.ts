@@ -107,7 +107,7 @@ describeLab(['alertmanager', 'newest alertmanager', 'newest ntfy'], () => {
       [2465, 'implicit'],
     ])('mail to port %d with tls: %s starts with TLS, or is refused in advance', async (tlsPort, tls) => {
       const host = '127.0.0.65';
-      const identity = createIdentity({ commonName: 'mail', usage: 'server', hosts: [host] });
+      const identity = await createIdentity({ commonName: 'mail', usage: 'server', hosts: [host] });
       const inbox = await openInbox({ ...identity, user: 'ops', password: SECRET, host, tlsPort });
       onTestFinished(inbox.close);
       const caFile = temporaryFile('ca.crt');

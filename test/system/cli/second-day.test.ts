@@ -92,7 +92,7 @@ describeLab(['lxd', 'ceph', 'frr', 'bmc'], () => {
       return unread.map(({ cause }) => cause.check);
     };
     await eventually(async () => expect(await listCauses()).toEqual([]));
-    const identity = createIdentity({ commonName: 'cluster', usage: 'server', hosts: ['cluster'] });
+    const identity = await createIdentity({ commonName: 'cluster', usage: 'server', hosts: ['cluster'] });
     for (const part of ['certificate', 'key'] as const) writeFileSync(join(folder, part), identity[part]);
     await lxc('m1', 'cluster', 'update-certificate', join(folder, 'certificate'), join(folder, 'key'));
     await eventually(async () => expect(await listCauses()).toEqual(['ClusterCertificateChanged']));

@@ -70,7 +70,7 @@ export interface Hostile {
 
 /** A peer that violates every protocol. */
 export async function startHostile(): Promise<Hostile> {
-  const { certificate, key } = createIdentity({ commonName: 'hostile', usage: 'server', hosts: ['127.0.0.1'] });
+  const { certificate, key } = await createIdentity({ commonName: 'hostile', usage: 'server', hosts: ['127.0.0.1'] });
   const open = new Set<Socket>();
   const answer = (socket: Socket) => {
     open.add(socket);

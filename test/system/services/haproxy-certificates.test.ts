@@ -19,8 +19,8 @@ import { freePort } from '../../support/free-port.ts';
 import { describeLab, run, until } from '../../support/labs/lab.ts';
 import { temporaryFolder } from '../../support/temporary.ts';
 
-function issue(validDays: number) {
-  const { certificate, key } = createIdentity({
+async function issue(validDays: number) {
+  const { certificate, key } = await createIdentity({
     commonName: 'a.example',
     usage: 'server',
     ageDays: 90 - validDays,
@@ -73,7 +73,7 @@ async function start(files: readonly string[], pem: string) {
 
 describeLab('haproxy', () => {
   test('an expired certificate is an outage until its renewal is committed', async () => {
-    const [expired, renewed] = [issue(-2), issue(89)];
+    const [expired, renewed] = [await issue(-2), await issue(89)];
     const { read, send } = await start(['certificates/a.pem'], expired.pem);
     const judge = async () => findingsOf({}, { facts: await read(), nowMs: Date.now() });
     await send('new ssl cert empty.pem');
@@ -89,9 +89,9 @@ describeLab('haproxy', () => {
     const files = [...odd, ...Array.from({ length: 995 }, (_, n) => `site${1000 + n}.pem`)]
       .map((name) => `certificates/${name}`)
       .sort();
-    const { fingerprint, pem } = issue(80);
+    const { fingerprint, pem } = await issue(80);
     const { read, readByPerl, send } = await start(files, pem);
-    await send(`set ssl cert certificates/site1000.pem <<\n${issue(89).pem}`);
+    await send(`set ssl cert certificates/site1000.pem <<\n${(await issue(89)).pem}`);
     expect(await readByPerl()).toMatchObject(files.slice(0, 1000).map((file) => ({ file, fingerprint })));
     // The two readers compete for HAProxy's lock, so one cycle can miss a file.
     const countComplete = async () =>

@@ -8,7 +8,7 @@ import { startTlsCluster } from '../../../cli/init/fake-tls-cluster.ts';
 import { runInit } from '../../../cli/init/run-init.ts';
 import { temporaryFile, temporaryFolder } from '../../../support/temporary.ts';
 
-const identity = createIdentity({ commonName: 'incus', usage: 'server' });
+const identity = await createIdentity({ commonName: 'incus', usage: 'server' });
 const withOvnKeys = {
   'network.ovn.northbound_connection': 'ssl:192.0.2.11:6641',
   'network.ovn.ca_cert': identity.certificate,

@@ -93,7 +93,9 @@ test('serve requires the shown password, and status sends it only to its own rac
 
 test('with TLS, status only accepts the certificate of its own web configuration', async () => {
   const { folder } = await initWith('10.0.0.5');
-  const [own, other] = ['own', 'other'].map((commonName) => createIdentity({ commonName, usage: 'server' }));
+  const [own, other] = await Promise.all(
+    ['own', 'other'].map((commonName) => createIdentity({ commonName, usage: 'server' })),
+  );
   const [port, users] = [await freePort(), readFileSync(join(folder, 'rackwatch-web.yml'), 'utf8')];
   const configure = (name: string, tls: object) => {
     writeFileSync(join(folder, `${name}.yml`), `${users}tls_server_config: ${JSON.stringify(tls)}\n`);

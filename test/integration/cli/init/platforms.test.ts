@@ -7,7 +7,7 @@ import { runInit, type Surroundings } from '../../../cli/init/run-init.ts';
 import { configFile } from '../../../cli/program.ts';
 import { exporterPage } from '../../../sources/ceph/exporters.ts';
 
-const { certificate, key } = createIdentity({ commonName: 'ovn', usage: 'client' });
+const { certificate, key } = await createIdentity({ commonName: 'ovn', usage: 'client' });
 
 const initOn = async (platform: Platform, surroundings: Surroundings = {}, config?: string) =>
   runInit({ endpoint: await startPlatform(platform), ...(config && { config }) }, surroundings);

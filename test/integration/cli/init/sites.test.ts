@@ -26,7 +26,7 @@ const [PUBLIC, SITE] = ['203.0.113.9', 'shop.example.net'];
 
 const identityFor = (host: string) =>
   createIdentity({ commonName: host, usage: 'server', hosts: [host], curve: 'P-256' });
-const [own, wildcard, foreign, untrusted] = [SITE, '*.example.net', SITE, SITE].map(identityFor);
+const [own, wildcard, foreign, untrusted] = await Promise.all([SITE, '*.example.net', SITE, SITE].map(identityFor));
 
 const page =
   (text: string, status = 200): RequestListener =>

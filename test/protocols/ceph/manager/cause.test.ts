@@ -54,7 +54,7 @@ async function startSecured(options: {
   readonly hosts?: string[];
 }) {
   const { authorization, ca, hosts = ['127.0.0.1'] } = options;
-  const { certificate, key } = createIdentity({ commonName: 'manager', usage: 'server', hosts });
+  const { certificate, key } = await createIdentity({ commonName: 'manager', usage: 'server', hosts });
   const clientCertificates = ca === undefined ? {} : { ca, requestCert: true, rejectUnauthorized: true };
   const server = createServer({ cert: certificate, key, ...clientCertificates }, (request, response) => {
     const isAuthorized = authorization === undefined || request.headers.authorization === authorization;
@@ -79,7 +79,7 @@ test('reports a certificate for another name', async () => {
 });
 
 test('reads a secured manager with a CA, a password and a client certificate', async () => {
-  const identity = createIdentity({ commonName: 'rackwatch', usage: 'client' });
+  const identity = await createIdentity({ commonName: 'rackwatch', usage: 'client' });
   const authorization = basic('rackwatch', 'secret');
   const { certificate: ca, url } = await startSecured({ ca: identity.certificate, authorization });
   expect(await readManager(url, { ca })).toMatchObject({ state: 'unavailable' });

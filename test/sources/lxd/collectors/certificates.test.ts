@@ -4,8 +4,8 @@ import { createIdentity } from '../../../../src/self-signed.ts';
 import { collectOnce } from '../collect.ts';
 import { cluster } from '../fake-cluster.ts';
 
-const clientIdentity = createIdentity({ commonName: 'a', usage: 'client', validDays: 5 });
-const serverIdentity = createIdentity({ commonName: 'b', usage: 'server' });
+const clientIdentity = await createIdentity({ commonName: 'a', usage: 'client', validDays: 5 });
+const serverIdentity = await createIdentity({ commonName: 'b', usage: 'server' });
 const info = cluster['/1.0'] as { environment: object };
 const trusted = (name: string, certificate: string, type = 'client') => ({ name, type, certificate });
 
@@ -44,7 +44,7 @@ test('the expiry of every certificate is exposed, also for two with the same nam
 });
 
 test('a certificate of the server with a short validity period was issued by ACME', async () => {
-  const { certificate, fingerprint } = createIdentity({ commonName: 'b', usage: 'server', validDays: 90 });
+  const { certificate, fingerprint } = await createIdentity({ commonName: 'b', usage: 'server', validDays: 90 });
   const { page } = await collectOnce({
     ...cluster,
     '/1.0': { ...info, environment: { ...info.environment, certificate } },

@@ -27,7 +27,7 @@ export const AUTHORITIES = '/usr/local/share/ca-certificates';
 
 /** A mail server with a login and a certificate that the host trusts, and a webhook. */
 async function openReceivers(host: MonitoringHost, address: string) {
-  const identity = createIdentity({ commonName: 'mail', usage: 'server', hosts: [address] });
+  const identity = await createIdentity({ commonName: 'mail', usage: 'server', hosts: [address] });
   const authorities = host.hostPath(AUTHORITIES);
   mkdirSync(authorities, { recursive: true });
   writeFileSync(`${authorities}/mail.crt`, identity.certificate);
