@@ -1,3 +1,4 @@
+import { sum } from '../engine/lists.ts';
 import { HOUR_MS, MINUTE_MS } from '../engine/units.ts';
 import type { Trace } from '../usage/ring.ts';
 import type { Period } from './calendar.ts';
@@ -29,7 +30,7 @@ export interface Mean {
 export function meanOf(minutes: Float32Array): Mean | undefined {
   const known = minutes.filter(Number.isFinite);
   if (known.length === 0) return undefined;
-  const value = known.reduce((sum, one) => sum + one, 0) / known.length;
+  const value = sum(known) / known.length;
   const first = minutes.findIndex(Number.isNaN);
   return first < 0 ? { value } : { value, gap: [first, minutes.findLastIndex(Number.isNaN) + 1] };
 }
@@ -60,17 +61,17 @@ export class Means {
 
   /** The sum of each value times the hours for which it applied. */
   get integral(): number {
-    return this.#sums.reduce((sum, one) => sum + one, 0) / HOUR_MS;
+    return sum(this.#sums) / HOUR_MS;
   }
 
   get knownMs(): number {
-    return this.#knownMs.reduce((sum, one) => sum + one, 0);
+    return sum(this.#knownMs);
   }
 
   /** Over the time in which the value was known. */
   get mean(): number | undefined {
     const { knownMs } = this;
-    return knownMs > 0 ? this.#sums.reduce((sum, one) => sum + one, 0) / knownMs : undefined;
+    return knownMs > 0 ? sum(this.#sums) / knownMs : undefined;
   }
 
   toTrace(): Trace {

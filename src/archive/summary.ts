@@ -1,3 +1,4 @@
+import { delay } from '../engine/clock.ts';
 import { HOUR_MS, WEEK_MS } from '../engine/units.ts';
 import { isOfInstance, type Measure } from '../usage/measures.ts';
 import { startOfWeek } from './journal.ts';
@@ -131,7 +132,7 @@ export class SummaryReader {
         count += next.value;
         if (count < valuesPerTurn) continue;
         count = 0;
-        await new Promise((resolve) => setTimeout(resolve).unref());
+        await delay(0);
       }
       this.#summary = next.value;
     } catch (error) {

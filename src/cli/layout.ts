@@ -1,4 +1,5 @@
 import { styleText } from 'node:util';
+import { printable } from './printable.ts';
 
 interface ColouredLine {
   readonly colour: 'green' | 'red' | 'bold';
@@ -22,9 +23,6 @@ export function renderSections(sections: readonly (readonly Line[])[], hasColour
   const texts = sections.filter((lines) => lines.length > 0).map((lines) => lines.map(render).join('\n'));
   return `${texts.join('\n\n')}\n`;
 }
-
-/** Replaces control characters: text from monitored systems could contain terminal escapes. */
-const printable = (text: string): string => text.replaceAll(/\p{Cc}/gu, '\ufffd');
 
 /** A section without lines is omitted, unless `sentenceIfEmpty` is given. */
 export function section(title: string, lines: readonly Line[], sentenceIfEmpty?: string): readonly Line[] {

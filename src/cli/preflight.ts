@@ -1,5 +1,6 @@
 import { enumerate } from '../checks/framework/finding.ts';
 import { duration } from '../config/duration.ts';
+import { sleep } from '../engine/clock.ts';
 import { codeOf, describeError } from '../engine/errors.ts';
 import { plainText } from '../engine/plain-text.ts';
 import type { PreflightResponse } from '../http/responses/preflight.ts';
@@ -71,7 +72,7 @@ async function waitForYes(ask: Client['ask'], waitMs: number, isQuiet: boolean):
     if (!isQuiet && reasons !== printedReasons) process.stderr.write(`waiting because ${reasons}\n`);
     printedReasons = reasons;
     // Unlike `delay` of the engine, this timer keeps the process alive.
-    await new Promise((resolve) => setTimeout(resolve, Math.min(RETRY_MS, remainingMs)));
+    await sleep(Math.min(RETRY_MS, remainingMs));
   }
 }
 

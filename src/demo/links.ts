@@ -1,7 +1,7 @@
+import { sumOf } from '../engine/lists.ts';
 import type { Span } from './outages.ts';
 import { isStandalone, members } from './rack.ts';
 import type { RackState } from './state.ts';
-import { sumOf } from './sum.ts';
 import { fractionOf, totalOver, type Wave } from './wave.ts';
 
 /** A network device of a host. */

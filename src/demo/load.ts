@@ -1,7 +1,7 @@
+import { sumOf } from '../engine/lists.ts';
 import { DAY_MS } from '../engine/units.ts';
 import { type DemoInstance, instances, isStandalone, members, osds } from './rack.ts';
 import type { RackState } from './state.ts';
-import { sumOf } from './sum.ts';
 import { fractionOf, rateAt, totalOver, type Wave } from './wave.ts';
 
 const GIB = 2 ** 30;

@@ -36,10 +36,7 @@ export interface ScenarioRun {
 /** Plays a scenario, with its delays divided by `state.speed`. Calls `onStep` with the message of each step. */
 export function play(state: RackState, scenario: Scenario, onStep: (message: string) => void = () => {}): ScenarioRun {
   const log: { at: number; text: string }[] = [];
-  let resolveEnded = () => {};
-  const ended = new Promise<void>((resolve) => {
-    resolveEnded = resolve;
-  });
+  const { promise: ended, resolve: resolveEnded } = Promise.withResolvers<void>();
   let timer: NodeJS.Timeout | undefined;
   const scheduleStep = (index: number) => {
     const step = scenario.steps[index];

@@ -33,6 +33,9 @@ export const toWall = (clock: Clock, atMs: MonotonicMs): WallMs => Math.round(at
 /** Maximum delay of setTimeout. Node replaces a larger delay with 1 ms. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
 
+/** Keeps the process alive. Unlike `node:timers/promises`, it follows the simulated time of tests. */
+export const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+
 /** Resolves after `ms`, or as soon as `signal` aborts. Never rejects and never keeps the process alive. */
 export function delay(ms: number, signal?: AbortSignal): Promise<void> {
   return new Promise((resolve) => {

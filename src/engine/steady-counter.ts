@@ -1,11 +1,7 @@
+import { sum } from './lists.ts';
+
 /** Values of several counters, by a name such as that of their device. */
 export type Readings = ReadonlyMap<string, number>;
-
-export function sumOf(values: Iterable<number>): number {
-  let sum = 0;
-  for (const value of values) sum += value;
-  return sum;
-}
 
 /**
  * The sum of counters that appear, disappear and restart. Their plain sum would jump, which `rate()` shows as a spike.
@@ -19,7 +15,7 @@ export class SteadyCounter {
    * Returns by how much the total has risen.
    * @param combine replaces the sum. A counter that is new or has restarted has the increase 0.
    */
-  update(readings: Readings, combine = (increases: Readings) => sumOf(increases.values())): number {
+  update(readings: Readings, combine = (increases: Readings) => sum(increases.values())): number {
     const increases = new Map<string, number>();
     for (const [name, value] of readings) increases.set(name, Math.max(0, value - (this.#last?.get(name) ?? value)));
     this.#last = readings;

@@ -233,9 +233,8 @@ export class Target {
   }
 
   #countError(collector: string, code: ErrorCode): void {
-    const counts = this.#errorCounts.get(collector) ?? new Map<ErrorCode, number>();
+    const counts = this.#errorCounts.getOrInsertComputed(collector, () => new Map<ErrorCode, number>());
     counts.set(code, (counts.get(code) ?? 0) + 1);
-    this.#errorCounts.set(collector, counts);
   }
 
   /** Logs one line per failed cycle. Clients and collectors do not log errors themselves. */

@@ -9,6 +9,10 @@ export const WEEK_MS = 7 * DAY_MS;
 /** Rounds as the tables do, so that a finding names the same value. */
 export const percent = (ratio: number): string => `${Math.round(100 * ratio)} %`;
 
+const numberWords = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
+
+export const numberInWords = (value: number): string => numberWords[value] ?? String(value);
+
 export const gibibytes = (bytes: number): string => `${(bytes / 2 ** 30).toFixed(1)} GiB`;
 
 /** `IPv4` for `ipv4`. */

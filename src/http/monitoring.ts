@@ -83,8 +83,7 @@ export function spansOf(
   for (const state of verdictStates.toReversed()) {
     for (const { labels, timesMs } of series.filter((candidate) => candidate.labels['state'] === state)) {
       const part = labels['part'] as HistoryScope;
-      const byTime = statesByPart.get(part) ?? new Map<number, VerdictState>();
-      statesByPart.set(part, byTime);
+      const byTime = statesByPart.getOrInsertComputed(part, () => new Map<number, VerdictState>());
       for (const at of timesMs) byTime.set(at, state);
     }
   }

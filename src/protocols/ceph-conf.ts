@@ -11,8 +11,7 @@ export function readSections(text: string): ReadonlyMap<string, ReadonlyMap<stri
     const content = line.replace(/[#;].*$/, '').trim();
     const name = /^\[(.+)\]$/.exec(content)?.[1]?.trim();
     if (name !== undefined) {
-      section = sections.get(name) ?? new Map();
-      sections.set(name, section);
+      section = sections.getOrInsertComputed(name, () => new Map());
     }
     const [, key, value = ''] = /^([^=]+)=(.*)$/.exec(content) ?? [];
     if (key !== undefined) section.set(key.trim().replaceAll(/[\s-]+/g, '_'), unquote(value.trim()));

@@ -1,3 +1,5 @@
+import { lowMedian, median } from '../engine/lists.ts';
+
 /** The longest history that a forecast uses. */
 export const FORECAST_DAYS = 28;
 /** Two weeks are needed to tell growth from a weekly pattern. */
@@ -118,16 +120,3 @@ function changes(used: Float32Array, lag: number, start: number, end: number): n
 const onWeekday = (daily: readonly number[], age: number) => daily.slice(age).filter((_, day) => day % 7 === 0);
 
 const known = (values: readonly number[]) => values.filter((value) => !Number.isNaN(value));
-
-/** The two values in the middle, which are the same for an odd count. NaN without known values. */
-function middle(values: readonly number[]): readonly [number, number] {
-  const sorted = new Float64Array(known(values)).sort();
-  return [sorted[(sorted.length - 1) >> 1] ?? Number.NaN, sorted[sorted.length >> 1] ?? Number.NaN];
-}
-
-const lowMedian = (values: readonly number[]): number => middle(values)[0];
-
-function median(values: readonly number[]): number {
-  const [low, high] = middle(values);
-  return (low + high) / 2;
-}

@@ -2,18 +2,16 @@ import { localOffset, type Period } from '../archive/calendar.ts';
 import type { Subject } from '../archive/uptime.ts';
 import { enumerate, plural } from '../checks/framework/finding.ts';
 import { withoutDefaultProject } from '../checks/framework/lone-project.ts';
-import { DAY_MS, MINUTE_MS } from '../engine/units.ts';
+import { DAY_MS, MINUTE_MS, numberInWords } from '../engine/units.ts';
 import { formatDuration, formatTime, formatValue } from '../usage/format.ts';
 import type { Affected } from '../verdict/history/affected.ts';
 import type { Outlook, Space } from './spaces.ts';
 
 // Phrases that the pages, the command and the message share. Dates are in the time zone of the process.
 
-const numbers = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
-
 /** `two outages`, `14 outages`. */
 export const countInWords = (count: number, noun: string): string =>
-  `${numbers[count] ?? count} ${noun}${count > 1 ? 's' : ''}`;
+  `${count === 0 ? 'no' : numberInWords(count)} ${noun}${count > 1 ? 's' : ''}`;
 
 /** `9 Jan` */
 export const formatDate = (atMs: number): string => formatTime('date', atMs, atMs, localOffset);

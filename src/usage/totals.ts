@@ -1,4 +1,5 @@
 import type { FactsView } from '../engine/insight.ts';
+import { sum } from '../engine/lists.ts';
 import { instanceName, knownInstances } from '../model/instances/index-of-instances.ts';
 import { knownList } from '../model/known-list.ts';
 import { hostSizes } from '../model/members/hosts.ts';
@@ -15,11 +16,14 @@ interface CurrentValues {
   ids(measure: Measure): Iterable<string>;
 }
 
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
-
 /** Derives the values of the whole cluster and of its networks from those of all targets. */
 export function recordTotals(facts: FactsView, usage: CurrentValues, recording: Recording): void {
-  const record = (total: Measure, measure: Measure, ids: readonly string[], combine = sum) => {
+  const record = (
+    total: Measure,
+    measure: Measure,
+    ids: readonly string[],
+    combine: (values: readonly number[]) => number = sum,
+  ) => {
     const values = ids.flatMap((id) => usage.now(measure, id) ?? []);
     if (values.length > 0) recording.gauge(total, values.length < ids.length ? PARTIAL : WHOLE, combine(values));
   };

@@ -134,9 +134,9 @@ export class Usage {
 
   #create(measure: Measure, id: string): Series {
     const series = new Series(hasGraph(measure));
-    const byId = this.#series.get(measure) ?? new Map<string, Series>();
+    const byId = this.#series.getOrInsertComputed(measure, () => new Map<string, Series>());
     // A substring would keep the whole metrics text in memory.
-    this.#series.set(measure, byId.set(Buffer.from(id).toString(), series));
+    byId.set(Buffer.from(id).toString(), series);
     return series;
   }
 

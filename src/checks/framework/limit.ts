@@ -1,4 +1,5 @@
-import { type Limit, numberInWords, type Template } from './template.ts';
+import { numberInWords } from '../../engine/units.ts';
+import type { Limit, Template } from './template.ts';
 
 const limitOfKind =
   (kind: Limit['kind']) =>

@@ -1,3 +1,5 @@
+import { numberInWords } from '../../engine/units.ts';
+
 /** The settings and the rule for which a template is rendered. */
 export interface RenderContext {
   /** Name of the label that identifies the cluster. */
@@ -71,10 +73,6 @@ export const promql: typeof template = (strings, ...values) => template(strings,
 
 /** The label `cluster`, which `rackwatch rules --cluster-label` renames. */
 export const cluster: Template = { render: ({ clusterLabel }) => clusterLabel };
-
-const numberWords = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
-
-export const numberInWords = (value: number): string => numberWords[value] ?? String(value);
 
 const unitNames: Readonly<Record<string, string>> = {
   ms: 'millisecond',

@@ -1,5 +1,6 @@
 import { checkNames, faults as definitions } from '../../checks/index.ts';
 import { suggest } from '../../config/messages.ts';
+import { sleep } from '../../engine/clock.ts';
 import { shellWord } from '../../engine/shell-word.ts';
 import { sources } from '../../sources/index.ts';
 import { type Acceptance, revoked } from '../../verdict/silences/acceptances/acceptance.ts';
@@ -84,7 +85,7 @@ async function waitForFault(installation: Installation, query: FaultQuery): Prom
     const canAppear = recent.gap === undefined && (query.check === undefined || findCheck(query.check));
     if (!canAppear || attempt === WAIT.attempts || select(recent.seen, query).faults.length > 0) return recent;
     // Unlike `delay` of the engine, this timer keeps the process alive.
-    await new Promise((resolve) => setTimeout(resolve, WAIT.ms));
+    await sleep(WAIT.ms);
   }
 }
 

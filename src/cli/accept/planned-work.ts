@@ -1,3 +1,4 @@
+import { uniqueBy } from '../../engine/lists.ts';
 import { plainText } from '../../engine/plain-text.ts';
 import { shellWord } from '../../engine/shell-word.ts';
 import { findByName } from '../../verdict/silences/acceptances/select.ts';
@@ -36,12 +37,11 @@ export const listWork = (installation: Installation): readonly string[] =>
 
 const describe = (work: PlannedWork): string => `${plainText(work.name)}, until ${formatEnd(work)}`;
 
-const unique = <S extends WorkScope>(all: readonly S[]): readonly S[] => [
-  ...new Map(all.map((one) => [one.thing, one])).values(),
-];
-
 const readWork = ({ stateFiles }: Installation) =>
-  unique(stateFiles.flatMap((file) => readPlannedWork(file, Date.now())));
+  uniqueBy(
+    stateFiles.flatMap((file) => readPlannedWork(file, Date.now())),
+    ({ thing }) => thing,
+  );
 
 function findEnding(installation: Installation, word: string | undefined): PlannedWork {
   const all = readWork(installation);
@@ -53,7 +53,13 @@ function findEnding(installation: Installation, word: string | undefined): Plann
 function findNew(installation: Installation, word: string | undefined, until: string): PlannedWork {
   const untilMs = parseEndOfWork(until, '--until');
   const { gap, scopes } = readRecentFaults(installation);
-  const scope = word === undefined ? EVERYTHING : select(unique(scopes), word);
+  const scope =
+    word === undefined
+      ? EVERYTHING
+      : select(
+          uniqueBy(scopes, ({ thing }) => thing),
+          word,
+        );
   if (scope) return { ...scope, untilMs };
   const unknown = `no instance or server ${shellWord(word ?? '')} is known`;
   if (gap === undefined) throw new Error(`${unknown}; --all means everything`);

@@ -1,5 +1,6 @@
 import { findingKey } from '../../checks/framework/finding.ts';
-import { type Acceptance, isInForce } from '../../verdict/silences/acceptances/acceptance.ts';
+import { uniqueBy } from '../../engine/lists.ts';
+import { isInForce } from '../../verdict/silences/acceptances/acceptance.ts';
 import { readAcceptances } from '../../verdict/silences/acceptances/files.ts';
 import { readSeenFaults, type SeenFault } from '../../verdict/silences/acceptances/seen-faults.ts';
 import type { WorkScope } from '../../verdict/silences/planned-work/work.ts';
@@ -27,8 +28,8 @@ export interface RecentFaults {
 export function readRecentFaults({ sources, stateFiles }: Installation): RecentFaults {
   const files = stateFiles.flatMap((file) => readSeenFaults(file, Date.now()) ?? []);
   const running = files.filter((file) => file.process);
-  const seen = unique(running.flatMap(({ faults }) => faults).toSorted(currentCausesFirst));
-  const known = unique([...seen, ...files.flatMap(({ faults }) => faults)]);
+  const seen = uniqueBy(running.flatMap(({ faults }) => faults).toSorted(currentCausesFirst), findingKey);
+  const known = uniqueBy([...seen, ...files.flatMap(({ faults }) => faults)], findingKey);
   const scopes = files.flatMap((file) => file.scopes ?? []);
   if (running.length === 0) return { seen, known, scopes, gap: 'no running rackwatch uses this state file' };
   const unread = sources.filter((source) => !running.some(({ completeSources }) => completeSources.includes(source)));
@@ -41,18 +42,14 @@ const currentCausesFirst = (a: SeenFault, b: SeenFault): number =>
   Number(a.endedMs !== undefined) - Number(b.endedMs !== undefined) ||
   Number(a.cause !== undefined) - Number(b.cause !== undefined);
 
-/** Keeps the first one of each finding. */
-function unique<F extends SeenFault | Acceptance>(faults: readonly F[]): readonly F[] {
-  const byKey = new Map<string, F>();
-  for (const fault of faults) if (!byKey.has(findingKey(fault))) byKey.set(findingKey(fault), fault);
-  return [...byKey.values()];
-}
-
 /** The acceptances in force, with the display name of their fault if it is known. */
 export function readNamedAcceptances({ stateFiles }: Installation, known: readonly SeenFault[]) {
   const names = new Map(known.map((fault) => [findingKey(fault), fault.name]));
   const all = stateFiles.flatMap((file) => [...readAcceptances(file).values()]);
-  return unique(all.filter((acceptance) => isInForce(acceptance, Date.now()))).map((acceptance) => ({
+  return uniqueBy(
+    all.filter((acceptance) => isInForce(acceptance, Date.now())),
+    findingKey,
+  ).map((acceptance) => ({
     ...acceptance,
     name: names.get(findingKey(acceptance)) ?? acceptance.thing,
   }));

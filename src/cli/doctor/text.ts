@@ -1,4 +1,5 @@
 import { enumerate } from '../../checks/framework/finding.ts';
+import { sum } from '../../engine/lists.ts';
 import { type JoinName, joinDescriptions } from '../../model/members/joins/misses.ts';
 import type { NextFailure } from '../../model/redundancy/next-failure/next-failure.ts';
 import {
@@ -180,7 +181,7 @@ const describeVersionMismatches = (targets: readonly TargetReport[]): string[] =
   });
 
 function describeNotConfigured({ alerts, panels, source }: UnconfiguredSource): string {
-  const panelCount = Object.values(panels).reduce((sum, number) => sum + number, 0);
+  const panelCount = sum(Object.values(panels));
   const dashboards = Object.keys(panels).join(', ');
   const counts = [
     ...countPhrase(alerts.length, 'alert', 'alerts'),

@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
 import { bracketIPv6, stripBrackets } from '../../engine/brackets.ts';
+import { unique } from '../../engine/lists.ts';
 import { shortName } from '../../model/members/joins/match-members.ts';
 import type { Lookups } from './lookups.ts';
 
@@ -61,8 +62,6 @@ export async function discoverCeph(
     addresses: unique(listDaemons(text, 'osd').flatMap(({ addresses }) => addresses)),
   };
 }
-
-const unique = (values: readonly string[]): readonly string[] => [...new Set(values)];
 
 /** The first address of each machine at which a manager answers. */
 async function askManagers(

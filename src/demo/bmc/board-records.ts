@@ -1,3 +1,4 @@
+import { sum } from '../../engine/lists.ts';
 import type { Board, BoardEvent, BoardSensor, Scale } from './board.ts';
 
 /** Sensor data records in the order of their ids, which start at 1 (IPMI 2.0 §43). */
@@ -84,4 +85,4 @@ function encodeArea(body: number[]): number[] {
   return appendChecksum(padded);
 }
 
-const appendChecksum = (bytes: number[]): number[] => [...bytes, -bytes.reduce((sum, byte) => sum + byte, 0) & 0xff];
+const appendChecksum = (bytes: number[]): number[] => [...bytes, -sum(bytes) & 0xff];

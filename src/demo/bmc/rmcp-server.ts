@@ -1,5 +1,5 @@
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto';
-import { sumOf } from '../sum.ts';
+import { sumOf } from '../../engine/lists.ts';
 import type { RunCommand } from './commands.ts';
 
 interface RmcpUser {

@@ -1,5 +1,5 @@
+import { sumOf } from '../../engine/lists.ts';
 import { voters } from '../rack.ts';
-import { sumOf } from '../sum.ts';
 import { type CephCluster, VERSION } from './cluster.ts';
 import { writeImageMetrics } from './image-metrics.ts';
 import { MetricsWriter } from './metrics-writer.ts';

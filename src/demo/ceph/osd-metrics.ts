@@ -1,6 +1,6 @@
+import { sumOf } from '../../engine/lists.ts';
 import { drivesOf } from '../drives.ts';
 import { type DemoOsd, members, osds } from '../rack.ts';
-import { sumOf } from '../sum.ts';
 import { type CephCluster, VERSION } from './cluster.ts';
 import type { Line, MetricsWriter } from './metrics-writer.ts';
 import type { OsdLoad } from './osd-load.ts';

@@ -1,7 +1,7 @@
+import { sumOf } from '../../engine/lists.ts';
 import { DAY_MS } from '../../engine/units.ts';
 import { type DemoOsd, members, osds } from '../rack.ts';
 import type { RackState } from '../state.ts';
-import { sumOf } from '../sum.ts';
 import type { CephCluster } from './cluster.ts';
 import type { Line, MetricsWriter } from './metrics-writer.ts';
 import { CEPHFS_BYTES, COPIES, classUsedBytes, osdLoadsOf } from './osd-load.ts';

@@ -1,7 +1,7 @@
+import { sumOf } from '../../engine/lists.ts';
 import { usedDiskBytesOf } from '../load.ts';
 import { type DemoInstance, instances, networks, projects } from '../rack.ts';
 import type { RackState } from '../state.ts';
-import { sumOf } from '../sum.ts';
 import { ApiError, type ApiRequest, urlOf } from './request.ts';
 
 /** LXD always has a default project. In the cluster, it contains the uplink and no instances. */

@@ -1,7 +1,7 @@
+import { sumOf } from '../../engine/lists.ts';
 import { usedDiskBytesOf, volumeOf } from '../load.ts';
 import { instances, isStandalone, members, osds, projects } from '../rack.ts';
 import type { RackState } from '../state.ts';
-import { sumOf } from '../sum.ts';
 import { fractionOf } from '../wave.ts';
 import { ApiError, type ApiRequest, urlOf } from './request.ts';
 

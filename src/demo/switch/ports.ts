@@ -1,8 +1,8 @@
+import { sumOf } from '../../engine/lists.ts';
 import type { SwitchPortFault } from '../faults.ts';
 import { findLink, linkStateOf } from '../links.ts';
 import { members } from '../rack.ts';
 import type { RackState } from '../state.ts';
-import { sumOf } from '../sum.ts';
 import { fractionOf, totalOver } from '../wave.ts';
 
 /** A port or port channel of the simulated switch, and what is connected to it. */

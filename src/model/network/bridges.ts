@@ -76,8 +76,7 @@ function usedAddresses(
     for (const { addresses, network = '' } of nics) {
       const key = networkKey(projectOf(project), network);
       if (!networkKeys.has(key)) continue;
-      const numbers = used.get(`${key} ${member}`) ?? new Set();
-      used.set(`${key} ${member}`, numbers);
+      const numbers = used.getOrInsertComputed(`${key} ${member}`, () => new Set());
       for (const address of addresses.map(ipv4ToNumber)) if (!Number.isNaN(address)) numbers.add(address);
     }
   }

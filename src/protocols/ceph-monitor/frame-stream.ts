@@ -15,21 +15,18 @@ export interface Handshake {
 
 /** Sends and receives frames. The login reads them one by one; afterwards they are passed to a listener. */
 export class FrameStream {
+  readonly #closing = Promise.withResolvers<SourceError>();
   /** Resolves with the reason when the stream ends; never rejects. */
-  readonly closed: Promise<SourceError>;
+  readonly closed = this.#closing.promise;
   readonly #stream: Duplex;
   readonly #decoder = new FrameDecoder(crcParser, HANDSHAKE_MAX_BYTES);
   #handshake: Handshake | undefined = { sent: [], received: [] };
   #encode: (frame: Frame) => Buffer = encodeCrcFrame;
-  #resolveClosed: (reason: SourceError) => void = () => {};
   #closeReason: SourceError | undefined;
   #onData: () => void = () => {};
 
   constructor(stream: Duplex) {
     this.#stream = stream;
-    this.closed = new Promise((resolve) => {
-      this.#resolveClosed = resolve;
-    });
     stream.on('data', (chunk: Buffer) => {
       this.#decoder.push(chunk);
       this.#handleData();
@@ -88,7 +85,7 @@ export class FrameStream {
     this.#closeReason = reason;
     this.#onData = () => {};
     this.#stream.destroy();
-    this.#resolveClosed(reason);
+    this.#closing.resolve(reason);
   }
 
   #wait<T>(decode: () => T | undefined): Promise<T> {

@@ -31,11 +31,8 @@ export class MemberRoute implements LxdApi {
   readonly server: LxdServer;
   readonly #options: RouteOptions;
   #state: RouteState;
-  #resolveFound: () => void = () => undefined;
   /** Resolves when the state is no longer unknown. */
-  readonly #found = new Promise<void>((resolve) => {
-    this.#resolveFound = resolve;
-  });
+  readonly #found = Promise.withResolvers<void>();
   #addressTriedAt = Number.NEGATIVE_INFINITY;
   #runningTest: Promise<void> | undefined;
   #firstTest: Promise<void> | undefined;
@@ -85,12 +82,12 @@ export class MemberRoute implements LxdApi {
     this.#addressTriedAt = performance.now();
     const direct = send(this.server);
     const ended = direct.catch(() => undefined);
-    await waitAtMost(Promise.race([this.#found, ended]), CONNECT_WAIT_MS);
+    await waitAtMost(Promise.race([this.#found.promise, ended]), CONNECT_WAIT_MS);
     if (this.#state === 'unknown' && !this.#isClosed) {
       this.#runningTest ??= this.#testForwarding();
       // Only the first test is awaited, so that a dead member does not delay every scrape.
       this.#firstTest ??= waitAtMost(this.#runningTest, FORWARDING_WAIT_MS);
-      await Promise.race([this.#found, Promise.all([ended, this.#firstTest])]);
+      await Promise.race([this.#found.promise, Promise.all([ended, this.#firstTest])]);
     }
     return this.#state === 'forwarded' ? send(this.#options.forwarder) : direct;
   }
@@ -125,6 +122,6 @@ export class MemberRoute implements LxdApi {
     if (this.#state === 'direct' || this.#isClosed) return;
     this.#state = state;
     this.#options.onChange(state);
-    this.#resolveFound();
+    this.#found.resolve();
   }
 }

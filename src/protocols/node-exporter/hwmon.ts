@@ -51,9 +51,8 @@ function readInputs(page: Buffer, type: 'temp' | 'fan', unit: string): ReadonlyM
     const { chip = '', sensor = '' } = Object.fromEntries(labels);
     const label = names.get(key)?.labels.get('label');
     const limit = limits.get(key);
-    const inputs = byChip.get(chip) ?? [];
+    const inputs = byChip.getOrInsertComputed(chip, () => []);
     inputs.push({ id: sensor, label, value: round(value), critical: limit && round(limit.value) });
-    byChip.set(chip, inputs);
   }
   for (const inputs of byChip.values()) inputs.sort(byId);
   return byChip;

@@ -40,8 +40,9 @@ const closedByClient = new SourceError('closed', 'the session was closed');
 
 /** A JSON-RPC session over one stream. Cannot be reopened. */
 export class Session {
+  readonly #closing = Promise.withResolvers<SourceError>();
   /** Resolves with the reason when the session ends; never rejects. */
-  readonly closed: Promise<SourceError>;
+  readonly closed = this.#closing.promise;
   /** Number of responses that matched no pending request. */
   strayResponses = 0;
   readonly #stream: Duplex;
@@ -49,7 +50,6 @@ export class Session {
   readonly #framer: JsonFramer;
   readonly #pending = new Map<unknown, PendingRequest>();
   readonly #idleTimer: NodeJS.Timeout;
-  #resolveClosed: (reason: SourceError) => void = () => {};
   #endReason: SourceError | undefined;
   #lastId = 0;
 
@@ -57,9 +57,6 @@ export class Session {
     this.#stream = stream;
     this.#options = options;
     this.#framer = new JsonFramer(options.maxMessageBytes);
-    this.closed = new Promise((resolve) => {
-      this.#resolveClosed = resolve;
-    });
     this.#idleTimer = setTimeout(() => void this.request('echo', []).catch(() => {}), options.idleMs).unref();
     stream.on('data', (chunk: Buffer) => this.#receive(chunk));
     stream.on('error', (error) => this.#end(toSourceError(describeStreamError(error))));
@@ -163,7 +160,7 @@ export class Session {
     }
     this.#pending.clear();
     this.#stream.destroy();
-    this.#resolveClosed(reason);
+    this.#closing.resolve(reason);
   }
 }
 

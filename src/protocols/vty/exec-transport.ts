@@ -163,12 +163,7 @@ const partition = <T>(items: readonly T[], matches: (item: T) => boolean): [T[],
 ];
 
 function createPendingCommand(command: Command): PendingCommand {
-  let resolve: PendingCommand['resolve'] = () => {};
-  let reject: PendingCommand['reject'] = () => {};
-  const reply = new Promise<Reply>((onReply, onError) => {
-    resolve = onReply;
-    reject = onError;
-  });
+  const { promise: reply, reject, resolve } = Promise.withResolvers<Reply>();
   const pending: PendingCommand = { command, reply, resolve, reject, isRequested: false, hasFailed: false };
   // This handler also prevents an unhandled rejection: a command repeated from the previous cycle may have no caller.
   reply.catch(() => {

@@ -1,4 +1,5 @@
 import type { MonotonicMs } from '../../engine/clock.ts';
+import { lowMedian } from '../../engine/lists.ts';
 import { createMemory, type Memory, numbersIn, remember, rememberNames } from '../../engine/memory.ts';
 import { DAY_MS } from '../../engine/units.ts';
 import { type Evaluation, evaluate } from './evaluate.ts';
@@ -101,7 +102,13 @@ export class FreshnessTracker {
     this.#collections.set(manager, counter);
     const { changedAtMs, hasIncreased, periods } = counter;
     const unchangedMs = nowMs - changedAtMs;
-    return { ...page, hasIncreased, isIncreasing: unchangedMs === 0, unchangedMs, periodMs: median(periods) };
+    return {
+      ...page,
+      hasIncreased,
+      isIncreasing: unchangedMs === 0,
+      unchangedMs,
+      periodMs: periods.length > 0 ? lowMedian(periods) : undefined,
+    };
   }
 
   #observeBanner({ monitor, reachable }: CycleData['banners'][number], nowMs: MonotonicMs): BannerObservation {
@@ -148,6 +155,3 @@ function updateCounter(
   const periods = last.hasIncreased ? [...last.periods, period].slice(-MAX_PERIODS) : last.periods;
   return { value, changedAtMs: nowMs, hasIncreased: true, periods };
 }
-
-const median = (values: readonly number[]): number | undefined =>
-  values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)];

@@ -1,4 +1,5 @@
 import { raceAbort } from '../../engine/abort.ts';
+import { sleep } from '../../engine/clock.ts';
 import { SourceError } from '../../engine/errors.ts';
 
 /** Collection counter of each manager that serves metrics; undefined if its page has no counter. */
@@ -38,7 +39,7 @@ export async function awaitNextCollection({ limitMs, now, readCounters, signal }
     });
     // A manager that is cut off keeps serving its last page. The next cycle selects the one that collects.
     if (states.includes(true)) return;
-    await raceAbort(new Promise((resolve) => setTimeout(resolve, pollMs)), signal);
+    await raceAbort(sleep(pollMs), signal);
   }
   throw new SourceError('timeout', `the managers have not collected new metrics within ${limitMs / 1000} s`);
 }

@@ -1,4 +1,5 @@
 import { defineFacts } from '../../engine/insight.ts';
+import { sum } from '../../engine/lists.ts';
 import type { Attempt } from '../../protocols/probe/result.ts';
 
 export { type Phase, phases } from '../../protocols/probe/result.ts';
@@ -108,5 +109,4 @@ export const probesFacts = defineFacts<ProbesFacts>('probes');
 export const caveatOf = ({ redirectsElsewhere }: Pick<Attempt, 'redirectsElsewhere'>): string | undefined =>
   redirectsElsewhere ? 'redirects to another host, which is not tested' : undefined;
 
-export const totalSeconds = ({ seconds }: Pick<Attempt, 'seconds'>): number =>
-  Object.values(seconds).reduce((sum, part) => sum + part, 0);
+export const totalSeconds = ({ seconds }: Pick<Attempt, 'seconds'>): number => sum(Object.values(seconds));

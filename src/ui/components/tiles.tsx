@@ -1,4 +1,5 @@
 import { plural } from '../../checks/framework/finding.ts';
+import { sum } from '../../engine/lists.ts';
 import { devicesOf, fastestFan, hottestCelsius } from '../../model/hardware/sensors/sensors.ts';
 import { hostMemories } from '../../model/members/host-memory.ts';
 import { hostSizes, systemDisksOf } from '../../model/members/hosts.ts';
@@ -31,14 +32,12 @@ interface Tile {
 const hostsWith = ({ facts, usage }: Page, measure: Measure) =>
   [...hostSizes(facts).values()].filter(({ member }) => usage.now(measure, member) !== undefined);
 
-const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
-
 function describeOther(page: Page, measure: Measure, describe: (text: string, value: number) => string): string {
   const { current } = readLine(page, [measure, WHOLE]);
   return current === undefined ? '' : describe(formatValue(units[measure], current), current);
 }
 
-const memoryOf = (page: Page): number => sumOf(hostsWith(page, 'serverMemory').map((host) => host.memoryTotalBytes));
+const memoryOf = (page: Page): number => sum(hostsWith(page, 'serverMemory').map((host) => host.memoryTotalBytes));
 
 /** Names the server. For the only server, it names the device if node_exporter has measured it. */
 function describeHottest({ facts, onlyServer, usage }: Page): string {
@@ -57,7 +56,7 @@ const tiles: readonly Tile[] = [
     limit: () => 1,
     url: 'servers',
     describe(page, ratio) {
-      const cores = sumOf(hostsWith(page, 'serverCpu').map(({ cpus }) => cpus));
+      const cores = sum(hostsWith(page, 'serverCpu').map(({ cpus }) => cpus));
       const unmeasured = countUnmeasured(page);
       if (unmeasured > 0) return `excluding ${plural(unmeasured, 'VM')}`;
       return `${formatValue('cores', ratio * cores)} of ${plural(cores, 'core')}`;

@@ -38,8 +38,7 @@ const instanceCounts = oncePerView((facts) => {
   const counts = new Map<string, Map<string | undefined, number>>();
   const projectOf = networkProjectLookup(facts);
   for (const { nics, project } of viewCluster(facts).instances ?? []) {
-    const ofProject = counts.get(projectOf(project)) ?? new Map<string | undefined, number>();
-    counts.set(projectOf(project), ofProject);
+    const ofProject = counts.getOrInsertComputed(projectOf(project), () => new Map<string | undefined, number>());
     for (const { network } of nics) ofProject.set(network, (ofProject.get(network) ?? 0) + 1);
   }
   return counts;

@@ -181,8 +181,7 @@ export class ThingMemory {
 
   #getOrCreateGroup(id: GroupId): Group {
     const key = groupKey(id);
-    const group = this.#groups.get(key) ?? new Map();
-    this.#groups.set(key, group);
+    const group = this.#groups.getOrInsertComputed(key, () => new Map());
     return group;
   }
 }

@@ -119,7 +119,7 @@ export class IncidentLog {
         (formerOwner?.isRestored ? formerOwner : undefined) ??
         this.#open.find(({ entry }) => continues(entry, incident)) ??
         this.#begin(incident);
-      assigned.set(open, [...(assigned.get(open) ?? []), incident]);
+      assigned.getOrInsert(open, []).push(incident);
     }
     return assigned;
   }

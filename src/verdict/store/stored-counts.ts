@@ -47,8 +47,8 @@ export function restoreCounts(
     if (!counter || (!mayBeOfFinding && absentMs > 60_000 * counter.windowMinutes)) continue;
     const isPaused = mayBeOfFinding && !isOfSystem(counter);
     const shifted = shiftCount(count, isPaused ? absentMs : Math.min(0, absentMs));
-    const ofCounter = counts.get(counter) ?? new Map<string, Count>();
-    counts.set(counter, ofCounter.set(idOfCount(count.keys), { ...shifted, isStored: true }));
+    const ofCounter = counts.getOrInsertComputed(counter, () => new Map<string, Count>());
+    ofCounter.set(idOfCount(count.keys), { ...shifted, isStored: true });
   }
   return counts;
 }

@@ -1,11 +1,12 @@
 import type { CheckInput } from '../../checks/framework/check.ts';
 import { enumerate } from '../../checks/framework/finding.ts';
+import { unique } from '../../engine/lists.ts';
 import { currentList } from '../../model/known-list.ts';
 import { listUncoveredServers } from '../../model/watching/not-verified/servers.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { shippedFaults } from '../findings/fault-index.ts';
 import { listGaps } from './not-verified/inputs.ts';
-import { applies, hasSource, type NotVerifiedItem, toItem, unique } from './not-verified/item.ts';
+import { applies, hasSource, type NotVerifiedItem, toItem } from './not-verified/item.ts';
 import {
   listAbsentSources,
   listEditedFiles,

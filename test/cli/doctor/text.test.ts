@@ -216,7 +216,7 @@ test('text of monitored systems cannot control the terminal', () => {
     joins: [{ join: 'bmc_member', total: 1, missed: 1, names: [reason] }],
   });
   expect(text.replaceAll('\n', '')).not.toMatch(/\p{Cc}/u);
-  expect(text).toContain('evil\ufffd[2Jtext\ufffd\ufffdwith\ufffdcontrols');
+  expect(text).toContain('evil [2Jtext with controls');
 });
 
 test('lists data that a system does not provide, the remedy, and affected alerts', () => {
@@ -245,7 +245,7 @@ test('shows health checks of Ceph without control characters', () => {
   const checks = [{ ...check, summary: '1 osds \u001b[2Jdown', details: ['osd.3 is down'] }];
   const lines = show({ ...healthy, health_checks: checks }).split('\n');
   const start = lines.indexOf('Health checks of Ceph');
-  expect(lines.slice(start + 1, start + 3)).toEqual(['  OSD_DOWN: 1 osds \ufffd[2Jdown', '    osd.3 is down']);
+  expect(lines.slice(start + 1, start + 3)).toEqual(['  OSD_DOWN: 1 osds  [2Jdown', '    osd.3 is down']);
 });
 
 test.each([

@@ -73,8 +73,7 @@ function toEnd(member: string, port: Port | undefined): CableEnd {
 function listPorts(facts: FactsView): ReadonlyMap<string, readonly Port[]> {
   const byMember = new Map<string, Map<string, Port>>();
   for (const link of [...currentList(facts, lxdFacts, 'links'), ...currentList(facts, lxdFacts, 'lowerBonds')]) {
-    const ports = byMember.get(link.member) ?? new Map<string, Port>();
-    byMember.set(link.member, ports);
+    const ports = byMember.getOrInsertComputed(link.member, () => new Map<string, Port>());
     for (const port of link.ports) ports.set(port.device, { ...ports.get(port.device), ...port, ...bondField(link) });
   }
   return new Map([...byMember].map(([member, ports]) => [member, [...ports.values()]]));

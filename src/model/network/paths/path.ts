@@ -99,10 +99,7 @@ const knownSteps = new WeakMap<PathFaults, Map<string, readonly Step[]>>();
 
 /** Computes steps only once for all paths that share them. */
 export function sharedSteps(faults: PathFaults, key: string, list: () => readonly Step[]): readonly Step[] {
-  const known = knownSteps.get(faults) ?? new Map<string, readonly Step[]>();
-  const steps = known.get(key) ?? list();
-  knownSteps.set(faults, known.set(key, steps));
-  return steps;
+  return knownSteps.getOrInsertComputed(faults, () => new Map()).getOrInsertComputed(key, list);
 }
 
 /** A finding can make a step worse than its facts say, but never better. */

@@ -86,9 +86,8 @@ const classifications = new WeakMap<object, Map<unknown, unknown>>();
 
 function cachedClassification<U extends Unit>(service: Service<U>, departure: Departure): Classification<U> {
   const key = departure.how === 'reboots' && departure.mayBeDown;
-  const known = classifications.get(service) ?? new Map();
-  if (!known.has(key)) classifications.set(service, known.set(key, classifyUnits(service, departure)));
-  return known.get(key) as Classification<U>;
+  const known = classifications.getOrInsertComputed(service, () => new Map());
+  return known.getOrInsertComputed(key, () => classifyUnits(service, departure)) as Classification<U>;
 }
 
 function classifyUnits<U extends Unit>({ copies, of, units }: Service<U>, departure: Departure): Classification<U> {

@@ -1,4 +1,5 @@
 import type { FactsView } from '../../../engine/insight.ts';
+import { sum } from '../../../engine/lists.ts';
 import { type InstanceFacts, lxdFacts } from '../../../sources/lxd/facts.ts';
 import { allInstances, knownInstances } from '../../instances/index-of-instances.ts';
 import { knownList } from '../../known-list.ts';
@@ -116,5 +117,3 @@ function marginOn(hosts: readonly Room[], required: readonly number[]): number {
   const marginOfLargest = largestFree - Math.max(0, ...required);
   return marginOfLargest < 0 ? Math.min(margin, marginOfLargest) : margin;
 }
-
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);

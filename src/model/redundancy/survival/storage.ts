@@ -1,4 +1,5 @@
 import type { FactsView } from '../../../engine/insight.ts';
+import { sum } from '../../../engine/lists.ts';
 import { deriveForDomains } from '../failure-domains.ts';
 import { type DeviceClass, deviceClasses, type ServingOsd } from './device-classes.ts';
 import { type Loss, marginOf } from './loss.ts';
@@ -77,7 +78,7 @@ const freeBytesOf = ({ size, used }: ServingOsd, usableRatio: number): number =>
  */
 function storableBytes(capacities: readonly number[], copies: number): number {
   const sorted = capacities.toSorted((a, b) => b - a);
-  let restBytes = sorted.reduce((sum, bytes) => sum + bytes, 0);
+  let restBytes = sum(sorted);
   let bound = restBytes;
   for (let k = 1; k < copies; k++) {
     restBytes -= sorted[k - 1] ?? 0;

@@ -25,8 +25,8 @@ export function groupBy(
     for (const { labels, value } of familySamples) {
       const key = keyOf(labels);
       if (key === undefined || Number.isNaN(value)) continue;
-      const group = groups.get(key) ?? new Map<string, number>();
-      groups.set(key, group.set(family.slice(prefix.length), value));
+      const group = groups.getOrInsertComputed(key, () => new Map<string, number>());
+      group.set(family.slice(prefix.length), value);
     }
   }
   return groups;

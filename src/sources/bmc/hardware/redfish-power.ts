@@ -1,3 +1,4 @@
+import { sum } from '../../../engine/lists.ts';
 import { serialOf } from '../../../protocols/drive.ts';
 import { objectIn, objectsIn } from '../../../protocols/json.ts';
 import {
@@ -83,7 +84,7 @@ function joulesOf({ environment }: ChassisTree): number | undefined {
 
 function totalWatts(trees: readonly ChassisTree[]): number | undefined {
   const values = trees.flatMap((tree) => wattsOf(tree) ?? []);
-  const total = values.reduce((sum, watts) => sum + watts, 0);
+  const total = sum(values);
   return values.length > 0 && Number.isFinite(total) ? total : undefined;
 }
 
@@ -156,7 +157,7 @@ function mergeBySerial(all: readonly ListedSupply[]): PowerSupply[] {
   const groups = new Map<unknown, ListedSupply[]>();
   for (const listed of all) {
     const key = listed.serial ?? listed;
-    groups.set(key, [...(groups.get(key) ?? []), listed]);
+    groups.getOrInsert(key, []).push(listed);
   }
   return [...groups.values()].map((group) => {
     const faults = (['hasFailed', 'isInputLost', 'isFailurePredicted'] as const).filter((fault) =>

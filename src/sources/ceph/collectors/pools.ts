@@ -1,4 +1,5 @@
 import { SourceError } from '../../../engine/errors.ts';
+import { sum } from '../../../engine/lists.ts';
 import { counter, type Emit, emitKnown, gauge } from '../../../engine/metric.ts';
 import type { Pool } from '../../../protocols/ceph/manager/pools.ts';
 import { type InactivePgs, inactivePgsOf } from '../monitor-data/inactive-pgs.ts';
@@ -107,7 +108,7 @@ function emitPool(emit: Emit, pool: Pool): void {
 
 /** Returns undefined if the monitors' list of inactive placement groups is incomplete and has none of this pool. */
 function countInactivePgs(pool: string, { byPool, total }: InactivePgs): number | undefined {
-  const listedCount = [...byPool.values()].reduce((sum, count) => sum + count, 0);
+  const listedCount = sum(byPool.values());
   return byPool.get(pool) ?? (listedCount < total ? undefined : 0);
 }
 

@@ -23,9 +23,9 @@ export function emitBackends(
   const backendsByVip = new Map<string, Map<string, BackendHealth>>();
   for (const health of backends) {
     const key = `${health.vip} ${health.protocol}`;
-    const byBackend = backendsByVip.get(key) ?? new Map<string, BackendHealth>();
+    const byBackend = backendsByVip.getOrInsertComputed(key, () => new Map<string, BackendHealth>());
     // Backends with the same target address and port count once, because they would have the same labels.
-    backendsByVip.set(key, byBackend.set(health.backend, health));
+    byBackend.set(health.backend, health);
   }
   for (const byBackend of backendsByVip.values()) {
     const checkedBackends = [...byBackend.values()].filter(({ status }) => states.includes(status));

@@ -1,4 +1,5 @@
-import { type Readings, sumOf } from '../../../engine/steady-counter.ts';
+import { sum } from '../../../engine/lists.ts';
+import type { Readings } from '../../../engine/steady-counter.ts';
 import type { Instance } from '../../../protocols/lxd/api.ts';
 
 /* The server reports every device of an instance, so the same bytes appear once for each layer that they pass. */
@@ -48,5 +49,5 @@ export function countDiskBytes(increases: Readings): number {
   // The disks of a mirror each get a copy. Nothing says which disks belong to an array, so this is a lower bound.
   if (ofArrays > 0) return disks.reduce((most, bytes) => Math.max(most, bytes), ofArrays);
   // With cgroup v1, the server may only report the device that has a limit.
-  return disks.length > 0 ? sumOf(disks) : ofBusiestStacked;
+  return disks.length > 0 ? sum(disks) : ofBusiestStacked;
 }

@@ -1,3 +1,4 @@
+import { sum } from '../../../engine/lists.ts';
 import type { HostDevice } from '../../../protocols/lxd/host-devices.ts';
 import { anyUp, countUp, type HostPortFacts, knownFacts, type LinkFacts } from '../facts.ts';
 
@@ -93,5 +94,5 @@ export function speedOf(device: HostDevice): number | undefined {
   const speeds = pathsOf(device).flatMap((lower) => speedOf(lower) ?? []);
   if (speeds.length === 0) return undefined;
   const usesOnePort = ['active-backup', 'broadcast'].includes(device.state?.bond?.mode ?? '');
-  return usesOnePort ? Math.max(...speeds) : speeds.reduce((sum, speed) => sum + speed, 0);
+  return usesOnePort ? Math.max(...speeds) : sum(speeds);
 }

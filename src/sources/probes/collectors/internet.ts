@@ -1,4 +1,4 @@
-import { toWall, wallOffset } from '../../../engine/clock.ts';
+import { toWall, waitAtMost, wallOffset } from '../../../engine/clock.ts';
 import { numbersIn, rememberNames } from '../../../engine/memory.ts';
 import { gauge } from '../../../engine/metric.ts';
 import type { Collector, TargetSettings } from '../../../engine/source.ts';
@@ -59,10 +59,5 @@ export const internet: Collector<ProbeGroup, ProbesFacts, ProbesConfig & TargetS
 
 /** The server can't cancel a request, and that of a frozen instance doesn't end. */
 export async function waitForRounds(probes: readonly InternetProbe[], maxMs: number): Promise<void> {
-  let timer: NodeJS.Timeout | undefined;
-  const timeout = new Promise((resolve) => {
-    timer = setTimeout(resolve, maxMs);
-  });
-  await Promise.race([Promise.all(probes.map(({ idle }) => idle)), timeout]);
-  clearTimeout(timer);
+  await waitAtMost(Promise.all(probes.map(({ idle }) => idle)), maxMs);
 }

@@ -1,4 +1,4 @@
-import { type Clock, wallOffset } from '../../../engine/clock.ts';
+import { type Clock, sleep, wallOffset } from '../../../engine/clock.ts';
 import { type Memory, numbersIn } from '../../../engine/memory.ts';
 import { counter, type Emit, emitKnown, gauge, info } from '../../../engine/metric.ts';
 import type { Collector, TargetSettings } from '../../../engine/source.ts';
@@ -63,12 +63,12 @@ export const results: Collector<ProbeGroup, ProbesFacts, ProbesConfig & TargetSe
   entryKeys: { results: ['name'] },
   async collect({ client: { probes, send }, clock, config, emit, memory, reportItemError, wasShortOfCpu }) {
     // The scrape that starts a round keeps this process busy, which would count as latency. It waits for the first round.
-    if (probes.some(({ last }) => last)) await pause(Math.min(config.min_age / 10, shareOf(config.timeout)));
+    if (probes.some(({ last }) => last)) await sleep(Math.min(config.min_age / 10, shareOf(config.timeout)));
     resumeNew(probes, memory, clock);
     const startedAt = clock.monotonic();
     const spacingMs = Math.min(20, shareOf(config.timeout) / MAX_PROBES);
     const run = async (probe: Probe, index: number) => {
-      if (index > 0) await pause(spacingMs * index);
+      if (index > 0) await sleep(spacingMs * index);
       const result = await probe.run(send, clock, wasShortOfCpu);
       emitResult(emit, result, probe.requests);
       return result;
@@ -110,8 +110,6 @@ function resumeNew(probes: readonly Probe[], memory: Memory, clock: Clock): void
 }
 
 /** Unlike `delay`, it keeps a command such as `doctor` alive while no connection is open. */
-const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
-
 function emitResult(emit: Emit, result: ProbeResult, requests: Probe['requests']): void {
   const { certificate, failure, hasAnswered, name: probe, owner, protocol, seconds, status } = result;
   emit(metrics.info, { probe, protocol, origin: owner ? 'derived' : 'configured' }, 1);

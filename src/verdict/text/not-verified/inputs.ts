@@ -1,4 +1,5 @@
 import type { CheckInput, WatchedTarget } from '../../../checks/framework/check.ts';
+import { unique } from '../../../engine/lists.ts';
 import { listMissingHostValues } from '../../../model/watching/not-verified/node-exporter.ts';
 import type { Feature } from '../../../model/watching/not-verified/setup.ts';
 import { listNotVerified } from '../../../model/watching/not-verified.ts';
@@ -6,7 +7,7 @@ import { listUnreported } from '../../../model/watching/unreported.ts';
 import { KEYRING_REMEDY } from '../../../sources/ceph/facts.ts';
 import { lxdFacts } from '../../../sources/lxd/facts.ts';
 import type { FaultIndex } from '../../findings/fault-index.ts';
-import { enumerateAll, type Gap, unique } from './item.ts';
+import { enumerateAll, type Gap } from './item.ts';
 
 /* The inputs that a configured source doesn't deliver. */
 

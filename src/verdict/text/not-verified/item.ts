@@ -1,6 +1,7 @@
 import type { CheckInput } from '../../../checks/framework/check.ts';
 import type { FaultDefinition } from '../../../checks/framework/definition.ts';
 import { enumerate, plural } from '../../../checks/framework/finding.ts';
+import { unique } from '../../../engine/lists.ts';
 import type { NotVerified } from '../../../model/watching/not-verified/item.ts';
 import { type Faults, sourcesOfFault } from '../../findings/fault-index.ts';
 
@@ -21,8 +22,6 @@ export const hasSource = (fault: FaultDefinition, { setup }: CheckInput): boolea
 
 export const applies = (fault: FaultDefinition, input: CheckInput): boolean =>
   !input.limits.isOff(fault.name) && (fault.applies?.(input) ?? true);
-
-export const unique = <T>(items: readonly T[]): T[] => [...new Set(items)];
 
 export const enumerateAll = (names: readonly string[]): string => enumerate(unique(names), names.length);
 
