@@ -86,11 +86,11 @@ test.each([
   ['queries of the released dashboards', linesOf(INTERFACE, 'queries.txt').map(withValues)],
   ['expressions of the released alerts', releasedAlerts.map(({ expr }) => conditionOf(expr))],
 ])('the %s use existing metrics and labels', (_, queries) => {
-  const isAboutRemoved = (query: string) =>
-    query.match(/[\w:]+/g)?.some((name) => isAnnounced(name) && isRemoved(name));
-  const problems = queries
-    .filter((query) => !isAboutRemoved(query))
-    .flatMap((query) => labelsOf(query, catalogue).problems.map((problem) => `${query}: ${problem}`));
+  const isUnannounced = (problem: string) => !isAnnounced(problem.replace('there is no series ', ''));
+  const problems: string[] = [];
+  for (const query of queries)
+    for (const problem of labelsOf(query, catalogue).problems.filter(isUnannounced))
+      problems.push(`${query}: ${problem}`);
   expect(queries.length).toBeGreaterThan(100);
   expect(problems).toEqual([]);
 });
@@ -103,13 +103,6 @@ test('the released alertmanager.yml mutes the alerts that a planned reboot expla
   expect(muted.filter((target) => !isMuted(target, source, released))).toEqual([]);
 });
 
-const releasedFamilies = new Set([
-  ...linesOf(INTERFACE, 'metrics.txt').map((line) => line.split(' ')[0]),
-  ...readRules(pathOf(INTERFACE, 'rules')).map(({ record }) => record),
-]);
-
-const isRemoved = (name: string): boolean => releasedFamilies.has(name) && !catalogue.has(name);
-
 /** Whether all values that satisfy the released constraints satisfy the current ones. Compares only their form. */
 function acceptsAll(current: Constraints, released: Constraints): boolean {
   return Object.entries(current).every(([keyword, limit]) => {
@@ -121,4 +114,6 @@ function acceptsAll(current: Constraints, released: Constraints): boolean {
 }
 
 /** Patterns that match more values than those that they replaced. */
-const WIDER: readonly (readonly [released: unknown, current: unknown])[] = [];
+const WIDER: readonly (readonly [released: unknown, current: unknown])[] = [
+  [String.raw`^\d+(ms|s|m|h|d)$`, String.raw`^(0|(\d+(\.\d+)?([nuµm]s|[smhdwySHDW]))+)$`],
+];

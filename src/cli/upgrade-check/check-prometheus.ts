@@ -83,7 +83,6 @@ interface LocatedFile {
 
 const newNames: Readonly<Record<string, string>> = { ...renamedAlerts, ...renamedRecordings };
 const renames = Object.entries(newNames);
-/** Covers only alerts, because this release still ships the recording rules under their old names, in another file. */
 const oldNames = new Map(Object.entries(renamedAlerts).map(([oldName, newName]) => [newName, oldName]));
 
 const alertsWithSources = new Set<string>(faults.flatMap(({ alert, name }) => (alert.sources ? [name] : [])));

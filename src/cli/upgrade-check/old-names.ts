@@ -1,4 +1,4 @@
-/** Maps alert names of release 0.1.0 to their current names, as listed in docs/upgrading-from-older-releases.md. */
+/** Maps alert names of release 0.1.0 to their current names. */
 export const renamedAlerts: Readonly<Record<string, string>> = {
   CephHealthReduced: 'CephHealthWarning',
   LxdEvacuatedMemberUnreachable: 'EvacuatedMemberUnreachable',
@@ -21,11 +21,7 @@ export const renamedAlerts: Readonly<Record<string, string>> = {
 /** Additional matchers, by old alert name. They restrict a broader new alert to the cases that the old one covered. */
 export const extraMatchers: Readonly<Record<string, string>> = { CephHealthReduced: 'maintenance="expected"' };
 
-/** Renamed recording rules of release 0.1.0. Both names are still recorded. */
+/** Renamed recording rules of release 0.1.0. */
 export const renamedRecordings: Readonly<Record<string, string>> = {
   'member_device:lxd_link_utilization:ratio5m': 'member_device:link_utilization:ratio5m',
-  'project:lxd_network_receive_bytes:rate5m': 'project:network_receive_bytes:rate5m',
-  'project:lxd_network_transmit_bytes:rate5m': 'project:network_transmit_bytes:rate5m',
-  'role:lxd_link_receive_bytes:rate5m': 'role:link_receive_bytes:rate5m',
-  'role:lxd_link_transmit_bytes:rate5m': 'role:link_transmit_bytes:rate5m',
 };

@@ -124,12 +124,12 @@ test('does not mistake a file of another project for an older one, although it h
 
 test('finds old names in custom rules', () => {
   const rules = [
-    { name: 'Own', query: 'ALERTS{alertname="LxdMemberOffline"} or role:lxd_link_receive_bytes:rate5m > 1' },
-    { name: 'Other', query: 'my:role:lxd_link_receive_bytes:rate5m' },
+    { name: 'Own', query: 'ALERTS{alertname="LxdMemberOffline"} or member_device:lxd_link_utilization:ratio5m > 1' },
+    { name: 'Other', query: 'my:member_device:lxd_link_utilization:ratio5m' },
   ];
   expect(check([...load(inFolder), { file: '/etc/own.yml', rules }])).toEqual([
     ['/etc/own.yml: Own', 'MemberOffline'],
-    ['/etc/own.yml: Own', 'role:link_receive_bytes:rate5m'],
+    ['/etc/own.yml: Own', 'member_device:link_utilization:ratio5m'],
   ]);
 });
 

@@ -2,6 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type BuiltDashboard, contentPanels } from '../../dashboards/built.ts';
 import { resolveVariables, runTarget } from '../../labs/dashboards/grafana.ts';
+import { isAnnounced } from '../../released/upgrade-steps.ts';
+import { buildCatalogue } from '../../support/catalogue.ts';
 import type { BootedDebian } from './booted-debian.ts';
 
 /** The dashboards of the installed package, as a Grafana would keep them. */
@@ -11,7 +13,15 @@ export function importDashboards({ hostPath }: BootedDebian): readonly BuiltDash
   return files.map((file) => JSON.parse(readFileSync(join(folder, file), 'utf8')));
 }
 
-/** The queries of graphs that have a current value. */
+const catalogue = buildCatalogue();
+
+/** Whether a query reads a metric that is gone, as the changelog's upgrade steps say. */
+function readsRemoved(expr: string): boolean {
+  const names = expr.replaceAll('(lxd|incus)', 'lxd').match(/\w+_\w+/g) ?? [];
+  return names.some((name) => isAnnounced(name) && !catalogue.has(name));
+}
+
+/** The queries of graphs that have a current value, except those that an upgrade may end. */
 export async function listFilledGraphs(dashboards: readonly BuiltDashboard[]): Promise<readonly string[]> {
   const view = { url: 'http://127.0.0.1:9090', end: Math.floor(Date.now() / 1000), range: 60 };
   const filled: string[] = [];
@@ -20,7 +30,7 @@ export async function listFilledGraphs(dashboards: readonly BuiltDashboard[]): P
     const values = await resolveVariables(view, dashboard, 'All').catch(() => undefined);
     if (!values) continue;
     for (const panel of contentPanels(dashboard).filter(({ type }) => type === 'timeseries'))
-      for (const target of panel.targets ?? []) {
+      for (const target of (panel.targets ?? []).filter(({ expr }) => !readsRemoved(expr))) {
         const { series } = await runTarget(view, panel, { ...target, range: false }, values);
         if (series.length > 0) filled.push(`${dashboard.uid}: ${panel.title} ${target.refId}`);
       }
