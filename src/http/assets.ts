@@ -1,9 +1,8 @@
-import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import etag from '@fastify/etag';
 import type { FastifyInstance } from 'fastify';
 import { icons } from '../ui/icon.ts';
-import { sendText } from './send-metrics.ts';
 
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 
@@ -28,18 +27,19 @@ const assets = new Map<string, () => string>([
 
 const types: Readonly<Record<string, string>> = { css: 'text/css', js: 'text/javascript', svg: 'image/svg+xml' };
 
-/** `GET /assets/NAME`. Browsers keep the files, and ask whether an upgrade has changed them. */
-export function assetRoute(server: FastifyInstance): void {
-  const loaded = new Map<string, { readonly text: string; readonly etag: string }>();
+/**
+ * `GET /assets/NAME`. Browsers keep the files, and ask whether an upgrade has changed them. As a plugin, it limits the
+ * hashing for ETags to this route.
+ */
+export async function assetRoute(server: FastifyInstance): Promise<void> {
+  await server.register(etag, { weak: true });
+  const loaded = new Map<string, string>();
   server.get<{ Params: { '*': string } }>('/assets/*', async (request, reply) => {
     const name = request.params['*'];
     const load = assets.get(name);
     if (!load) return reply.callNotFound();
-    const text = loaded.get(name)?.text ?? load();
-    const etag = loaded.get(name)?.etag ?? `W/"${createHash('sha256').update(text).digest('base64url')}"`;
-    loaded.set(name, { text, etag });
-    reply.header('etag', etag).header('cache-control', 'no-cache');
-    if (request.headers['if-none-match'] === etag) return reply.code(304).send();
-    return sendText(request, reply.type(`${types[name.split('.').at(-1) ?? '']}; charset=utf-8`), text);
+    const text = loaded.getOrInsertComputed(name, load);
+    reply.header('cache-control', 'no-cache').type(`${types[name.split('.').at(-1) ?? '']}; charset=utf-8`);
+    return reply.send(text);
   });
 }

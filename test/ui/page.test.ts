@@ -106,6 +106,8 @@ test('pages and their files are compressed, and allow nothing inline', async () 
   expect((await statusServer.inject({ url: '/assets/style.css', headers: { 'if-none-match': etag } })).statusCode).toBe(
     304,
   );
+  const headers = { 'if-none-match': etag, 'accept-encoding': 'gzip' };
+  expect(await statusServer.inject({ url: '/assets/style.css', headers })).toMatchObject({ statusCode: 304, body: '' });
 });
 
 test.each(['/servers/none', '/instances/web/none', '/osds/99', '/assets/none.js', '/assets/..%2F..%2Fpackage.json'])(
