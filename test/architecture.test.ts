@@ -56,7 +56,7 @@ describe('imports', () => {
     expect(
       imports
         .get('src/cli/run.ts')
-        ?.filter((path) => !/\/(commands|default-config|help|messages|options|errors|sighup)\.ts$/.test(path)),
+        ?.filter((path) => !/\/(command-line|commands|default-config|help|options|errors|sighup)\.ts$/.test(path)),
     ).toEqual([]);
   });
 });

@@ -13,10 +13,9 @@ export interface Command {
 }
 
 interface Argument {
+  /** One placeholder for each word. */
   readonly name: string;
   readonly optional?: true;
-  /** Number of command-line words that the argument consists of; 1 by default. */
-  readonly words?: number;
   /** This is a function because the choices of `help` refer to `definitions`, which is still being initialized. */
   readonly choices?: () => readonly string[];
 }
@@ -102,7 +101,7 @@ const definitions = {
     failureCondition:
       'the running rackwatch has not seen the fault in the last day, the name is ambiguous, or no missing object matches',
     optionNames: ['config', 'until', 'planned', 'revoke', 'name', 'kind', 'target', 'source', 'all'],
-    argument: { name: 'CHECK THING', optional: true, words: 2 },
+    argument: { name: 'CHECK THING', optional: true },
     needsConfig: true,
   },
   preflight: {
@@ -147,7 +146,6 @@ const definitions = {
 
 export type CommandName = keyof typeof definitions;
 export const commands: Readonly<Record<CommandName, Command>> = definitions;
-export const isCommand = (name: string): name is CommandName => Object.hasOwn(definitions, name);
 
 /** Every command once, the main ones first. */
 export const commandGroups: readonly { readonly title: string; readonly names: readonly CommandName[] }[] = [

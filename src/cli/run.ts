@@ -1,19 +1,17 @@
-import { suggest } from '../config/messages.ts';
 import { describeError } from '../engine/errors.ts';
-import { type Command, type CommandName, commands, isCommand } from './commands.ts';
+import { type CommandCall, parseCommandLine, printError } from './command-line.ts';
+import { commands } from './commands.ts';
 import { DEFAULT_CONFIG, findConfig } from './default-config.ts';
-import { commandHelp, help, overview, showVersion } from './help.ts';
-import { type CliOptions, type OptionName, parseCommandLine } from './options.ts';
+import { showVersion } from './help.ts';
+import type { CliOptions } from './options.ts';
 
 /** An error of a command can list all valid values. */
 const MAX_ERROR_LENGTH = 4000;
 
-const USAGE_ERROR = 2;
-
 type CommandHandler = (values: CliOptions, ...words: string[]) => Promise<number>;
 
 /** Each command is imported when it is called, which keeps the start fast. */
-const loaders: Readonly<Record<CommandName, () => Promise<CommandHandler>>> = {
+const loaders: Readonly<Record<CommandCall['name'], () => Promise<CommandHandler>>> = {
   serve: async () => (await import('./serve.ts')).serve,
   accept: async () => (await import('./accept.ts')).accept,
   check: async () => (await import('./check.ts')).check,
@@ -31,48 +29,16 @@ const loaders: Readonly<Record<CommandName, () => Promise<CommandHandler>>> = {
   status: async () => (await import('./status.ts')).status,
   trust: async () => (await import('./trust.ts')).trust,
   'upgrade-check': async () => (await import('./upgrade-check.ts')).upgradeCheck,
-  help: async () => help,
   version: async () => showVersion,
 };
 
 /** @returns the exit code */
 export async function runCli(args: readonly string[]): Promise<number> {
-  let parsed: ReturnType<typeof parseCommandLine>;
-  try {
-    parsed = parseCommandLine(args);
-  } catch (error) {
-    return usageError(describeError(error), args.find(isCommand));
-  }
-  const { positionals, values } = parsed;
-  const [name = '', ...words] = positionals;
-  if (values.help) return help(values, name);
-  if (values.version) return showVersion();
-  if (name === '') return usageError('no command given');
-  if (!isCommand(name)) return usageError(`unknown command: ${name}${suggest(name, Object.keys(commands))}`);
-  const problem = findUsageError(name, commands[name], words, values);
-  return problem === undefined ? runCommand(name, values, words) : usageError(problem, name);
+  const call = parseCommandLine(args);
+  return typeof call === 'number' ? call : runCommand(call);
 }
 
-function findUsageError(
-  name: string,
-  command: Command,
-  words: readonly string[],
-  values: CliOptions,
-): string | undefined {
-  const { argument, optionNames = [] } = command;
-  const [word] = words;
-  const unexpected = words.slice(argument ? (argument.words ?? 1) : 0);
-  if (unexpected.length > 0) return `unexpected argument: ${unexpected.join(' ')}`;
-  if (argument && word === undefined && !argument.optional) return `${name} needs ${argument.name}`;
-  const choices = argument?.choices?.();
-  if (word !== undefined && choices?.includes(word) === false)
-    return `${name}: ${word} is not one of ${choices.join(', ')}`;
-  const usedOptions = Object.keys(values) as OptionName[];
-  const unknownOption = usedOptions.find((option) => !optionNames.includes(option));
-  return unknownOption && `${name} has no option --${unknownOption}`;
-}
-
-async function runCommand(name: CommandName, values: CliOptions, words: readonly string[]): Promise<number> {
+async function runCommand({ name, values, words }: CommandCall): Promise<number> {
   // Exit quietly if a reader such as `head` closes the pipe. `serve` keeps running and handles this in its logger.
   process.stdout.on('error', () => name === 'serve' || process.exit(0));
   try {
@@ -91,14 +57,5 @@ function withConfig(values: CliOptions): CliOptions {
   return { ...values, config };
 }
 
-/** Messages quote wrong arguments, and one of them may be a trust token, which is a JSON object in base64. */
-const printError = (text: string) => process.stderr.write(text.replaceAll(/\beyJ[\w+/=-]{16,}/g, '<token>'));
-
 /** Checks `name` instead of `instanceof`: importing the class would load `yaml` for every command. */
 const isConfigError = (error: unknown): error is Error => error instanceof Error && error.name === 'ConfigError';
-
-/** @param name the command whose usage is printed; without it, all commands are listed */
-function usageError(reason: string, name?: CommandName): number {
-  printError(`rackwatch: ${reason}\n\n${name ? commandHelp(name) : overview()}`);
-  return USAGE_ERROR;
-}

@@ -9,23 +9,32 @@ Evacuates, reboots and restores each member, if \`rackwatch preflight\` allows i
 
   --all                   reboot all members, in order of name
   --if-needed             skip members that do not need a reboot
-  --until TIME            do not start on another member after this time (05:30) or duration (3h)
-  --resume                first finish the member that an earlier run left unfinished, and clean up
-  --dry-run               run preflight once for each member, and print the changes without making them
-  --client COMMAND        lxc or incus; by default, the one for the server type that rackwatch reports
-  --reboot COMMAND        shell command that reboots the member "$1"; by default ssh "$1" reboot,
-                          or the IncusOS API
-  --boot-id COMMAND       shell command that prints the boot ID of the member "$1"; by default, it is read
-                          over ssh. If you only set --reboot, the uptime from the cluster API is used instead
-  --needs-reboot COMMAND  shell command that exits with 0 if the member "$1" needs a reboot, and with 1
-                          if not; by default, it looks for /var/run/reboot-required or a newer kernel.
+  --until TIME            do not start on another member after this time (05:30)
+                          or duration (3h)
+  --resume                first finish the member that an earlier run left
+                          unfinished, and clean up
+  --dry-run               run preflight once for each member, and print the
+                          changes without making them
+  --client COMMAND        lxc or incus; by default, the one for the server type
+                          that rackwatch reports
+  --reboot COMMAND        shell command that reboots the member "$1"; by default
+                          ssh "$1" reboot, or the IncusOS API
+  --boot-id COMMAND       shell command that prints the boot ID of the member
+                          "$1"; by default, it is read over ssh. If you only set
+                          --reboot, the uptime from the cluster API is used
+  --needs-reboot COMMAND  shell command that exits with 0 if the member "$1"
+                          needs a reboot, and with 1 if not; by default, it
+                          looks for /var/run/reboot-required or a newer kernel.
                           Implies --if-needed
-  --wait DURATION         timeout for each step, such as 90s, 30m or 1h30m; 30m by default
+  --wait DURATION         timeout for each step, such as 90s or 1h30m; 30m by
+                          default
   --no-ceph               do not set the Ceph noout flag
   --url URL               URL of the running rackwatch
-  --config FILE           use this configuration to read the cluster directly, without a running rackwatch
+  --config FILE           use this configuration to read the cluster directly,
+                          without a running rackwatch
 
-Exits with 0 if all members are back, with 1 if the run stopped early, and with 2 for invalid arguments.
+Exits with 0 if all members are back, with 1 if the run stopped early, and with
+2 for invalid arguments.
 `;
 
 const flag = { type: 'boolean' } as const;

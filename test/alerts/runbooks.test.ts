@@ -1,7 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { commands, isCommand } from '../../src/cli/commands.ts';
-import { parseCommandLine } from '../../src/cli/options.ts';
+import { parseCommandLine } from '../../src/cli/command-line.ts';
 import { buildCatalogue } from '../support/catalogue.ts';
 import { labelsOf } from '../support/promql.ts';
 import { callsOf, runbookCommands } from './runbooks.ts';
@@ -58,12 +57,7 @@ test('the metrics in commands exist', () => {
 test('runbooks use existing commands and options of rackwatch', () => {
   const calls = callsOf('rackwatch');
   expect(calls.length).toBeGreaterThan(2);
-  for (const call of calls) {
-    const { positionals, values } = parseCommandLine(call.split(' ').slice(1));
-    const [name = ''] = positionals;
-    if (!isCommand(name)) throw new Error(`there is no ${call}`);
-    expect(commands[name].optionNames).toEqual(expect.arrayContaining(Object.keys(values)));
-  }
+  for (const call of calls) expect(parseCommandLine(call.split(' ').slice(1)), call).toHaveProperty('name');
 });
 
 test('ipmitool commands do not hide sensors without thresholds', () => {

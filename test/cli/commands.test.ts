@@ -3,6 +3,7 @@ import { chmodSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { parseCommandLine } from '../../src/cli/command-line.ts';
 import { type CommandName, commands } from '../../src/cli/commands.ts';
 import { httpOnSocket } from '../support/fakes/http-on-socket.ts';
 import { temporaryFile } from '../support/temporary.ts';
@@ -25,7 +26,7 @@ test('the help and the manual page list each command once, under its task', asyn
   const { stdout: help } = await runCommand('help');
   const listed = help.match(/(?<=^ {2})\S+/gm);
   expect(listed?.toSorted()).toEqual(names.toSorted());
-  expect(help).toMatch(/\]\n\nGet started:\n {2}demo .*\n {2}init /);
+  expect(help).toMatch(/\n\nGet started:\n {2}demo .*\n( {3}.*\n)* {2}init /);
   const manual = (await runCommand('manual')).stdout.replaceAll('\\-', '-');
   expect(manual.match(/(?<=^\.TP\n\.B )[a-z]\S+/gm)).toEqual(listed);
   expect(manual.match(/(?<=^\.SS ).+/gm)).toEqual(help.match(/^.+(?=:$)/gm));
@@ -58,21 +59,49 @@ test.each(['zsh', 'fish'])('%s completes every command', async (shell) => {
 });
 
 test.each([
-  [[], 'no command given'],
-  [['fly'], 'unknown command: fly'],
-  [['docter'], 'unknown command: docter: did you mean doctor?'],
-  [['check', '--config', 'a', 'b'], 'unexpected argument: b'],
-  [['check', '--config', 'a', '--listen', 'b:1'], 'check has no option --listen'],
-  [['dump', '--config', 'a', '--json'], 'dump has no option --json'],
-  [['serve', '--frob'], "Unknown option '--frob'"],
-  [['rehearse'], 'rehearse needs ALERT'],
-  [['completion', 'tcsh'], 'completion: tcsh is not one of bash, zsh, fish'],
+  [['fly'], "unknown command 'fly'"],
+  [['docter'], "unknown command 'docter'\n(Did you mean doctor?)"],
+  [['check', '--config', 'a', 'b'], "too many arguments for 'check'. Expected 0 arguments but got 1: b."],
+  [['accept', 'a', 'b', 'c'], "too many arguments for 'accept'"],
+  [['check', '--config', 'a', '--listen', 'b:1'], "unknown option '--listen'"],
+  [['dump', '--config', 'a', '--json'], "unknown option '--json'"],
+  [['serve', '--frob'], "unknown option '--frob'"],
+  [['check', '--config'], "option '--config FILE' argument missing"],
+  [['preflight', 'a', '--expect', '--json'], "option '--expect IDS' argument '--json' is invalid"],
+  [['rehearse'], "missing required argument 'ALERT'"],
+  [['help', 'fly'], "command-argument value 'fly' is invalid"],
+  [
+    ['completion', 'tcsh'],
+    "command-argument value 'tcsh' is invalid for argument 'SHELL'. Allowed choices are bash, zsh, fish.",
+  ],
 ])('%j is a usage error with exit code 2', async (args, reason) => {
   const { code, stderr, stdout } = await runCommand(...args);
   expect(code).toBe(2);
   expect(stdout).toBe('');
   expect(stderr).toContain(`rackwatch: ${reason}`);
   expect(stderr).toContain('Usage: rackwatch');
+});
+
+test('without a command, the list of commands is a usage error', async () => {
+  expect(await runCommand()).toEqual({ code: 2, stdout: '', stderr: (await runCommand('help')).stdout });
+});
+
+test.each([[], ...names.map((name) => [name])].map((words) => ({ words })))(
+  'help $words fits 80 columns',
+  async ({ words }) => {
+    const { stdout } = await runCommand('help', ...words);
+    expect(stdout.split('\n').filter((line) => line.length > 80)).toEqual([]);
+  },
+);
+
+test('options keep their names, and only those that can be repeated are lists', () => {
+  const parse = (line: string) => parseCommandLine(line.split(' '));
+  expect(parse('preflight --list-running a --url x --url=y')).toEqual({
+    name: 'preflight',
+    words: ['a'],
+    values: { 'list-running': true, url: 'y' },
+  });
+  expect(parse('init --site a --token - --site b')).toMatchObject({ values: { site: ['a', 'b'], token: '-' } });
 });
 
 test('check accepts a valid file and lists all problems of an invalid one', async () => {

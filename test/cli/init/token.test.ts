@@ -35,7 +35,11 @@ test.each([
   [['--endpoint', token.slice(0, 150)], 1, 'this is not a trust token'],
   [['--token', encode({ server_name: 'm4', ...content })], 1, 'this token is for a new cluster member'],
   [['--token', token, '--key', 'lxd.key'], 1, '--token creates a key'],
-  [[token], 2, 'unexpected argument: <token>'],
+  [[token], 2, 'but got 1: <token>'],
+  [[`--tokn=${token}`], 2, '--tokn=<token>'],
+  [[`--token${token}`], 2, '--token<token>'],
+  [[`-t${token}`], 2, '-t<token>'],
+  [['--bmc', `--token=${token}`], 2, '--token=<token>'],
   [['--bmc', token], 1, 'invalid address range: <token>'],
 ])('a wrong command line does not print the token: case %#', async (args, code, reason) => {
   const result = await runCommand('init', '--yes', '--config', temporaryFile('rackwatch.yaml'), ...args);

@@ -33,6 +33,6 @@ test.each([
   ['', /at showVersion \(.*\/dist\/chunks\/.*\.js:\d+/],
   ['--enable-source-maps', /at showVersion \(.*\/src\/cli\/help\.ts:\d+/],
 ])('with NODE_OPTIONS=%s, a stack trace has the function and its place', (options, frame) => {
-  const args = ['--import', 'data:text/javascript,process.stdout.write = console.trace', main, '--version'];
+  const args = ['--import', 'data:text/javascript,process.stdout.write = console.trace', main, 'version'];
   expect(spawnSync(process.execPath, args, { env: { NODE_OPTIONS: options }, encoding: 'utf8' }).stderr).toMatch(frame);
 });
