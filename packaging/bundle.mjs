@@ -1,12 +1,41 @@
 // Replaces the dist/main.js of tsc with a bundle, whose parts are in dist/chunks. With a few files instead of a thousand
-// modules, rackwatch needs less memory and starts faster. It is not minified, so stack traces keep their names.
+// modules, rackwatch needs less memory and starts faster. Names are not minified, so stack traces keep them.
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { join, relative } from 'node:path';
 import { build } from 'esbuild';
 
 const root = join(import.meta.dirname, '..');
 const chunks = join(root, 'dist/chunks');
 const { dependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+
+/** Every command that reads the configuration needs these. As a part of the bundle, they load faster. */
+const bundled = ['commander', 'fastest-levenshtein', 'ipaddr.js', 'yaml', 'zod'];
+
+const libraryList = join(root, 'src/cli/libraries.ts');
+const deferred = readFileSync(libraryList, 'utf8').match(/(?<=^import ').+(?=';$)/gm);
+
+/**
+ * Replaces each of these libraries with a CommonJS module whose getters load it. esbuild reads the export of such a
+ * module where it is used, and not where it is imported.
+ */
+const deferLibraries = {
+  name: 'defer-libraries',
+  setup({ onLoad, onResolve }) {
+    onResolve({ filter: /^[^.]/ }, ({ importer, namespace, path }) =>
+      deferred.includes(path) && namespace === 'file' && importer !== libraryList
+        ? { path, namespace: 'deferred' }
+        : undefined,
+    );
+    onLoad({ filter: /./, namespace: 'deferred' }, ({ path }) => {
+      const names = Object.keys(createRequire(import.meta.url)(path));
+      const getters = names.map((name) => `get '${name}'() { return load()['${name}']; }`);
+      return {
+        contents: `let library; const load = () => (library ??= require('${path}')); module.exports = { ${getters} };`,
+      };
+    });
+  },
+};
 
 /** Each module finds the files of the package from the place that tsc gives it. */
 const keepUrls = {
@@ -30,11 +59,19 @@ const { outputFiles } = await build({
   platform: 'node',
   // The oldest Node that src/main.ts accepts.
   target: 'node26.15',
-  // Most of zod is unused.
-  external: Object.keys(dependencies).filter((name) => name !== 'zod'),
+  external: Object.keys(dependencies).filter((name) => !bundled.includes(name)),
+  // The same code as its default build, but in ES modules, of which esbuild can drop the unused ones.
+  alias: { yaml: './node_modules/yaml/browser/index.js' },
+  minifyWhitespace: true,
+  minifySyntax: true,
+  lineLimit: 120,
   sourcemap: true,
   sourcesContent: false,
-  plugins: [keepUrls],
+  // For the deferred libraries, and for bundled ones in CommonJS.
+  banner: {
+    js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
+  },
+  plugins: [keepUrls, deferLibraries],
 });
 
 /**

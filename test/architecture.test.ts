@@ -17,14 +17,14 @@ const importsIn = (file: string, pattern: RegExp): string[] =>
 const imports = new Map(
   sources.map((file) => [
     file,
-    importsIn(file, /^(?:import|export|\})[^'\n]*?from '(\.[^']+)';$|^import '(\.[^']+)';$/gm),
+    importsIn(file, /^(?:(?:import|export|\})[^'\n]*?from|import) '(\.[^']+)';$/gm),
   ]),
 );
 const dynamic = new Map(sources.map((file) => [file, importsIn(file, /\bimport\('(\.[^']+)'\)/g)]));
 
 describe('imports', () => {
   test('every import resolves', () => {
-    const count = sources.flatMap((file) => [...read(file).matchAll(/from '\.{1,2}\//g)]).length;
+    const count = sources.flatMap((file) => [...read(file).matchAll(/(from|import) '\.{1,2}\//g)]).length;
     expect([...imports.values()].flat()).toHaveLength(count);
     for (const path of [...imports.values(), ...dynamic.values()].flat()) expect(imports.has(path), path).toBe(true);
   });

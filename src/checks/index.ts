@@ -168,8 +168,6 @@ const listed: readonly FaultDefinition[] = [
 /** All faults, in the order of their checks and of their alerts in a file. Redundancy and probes read the other findings. */
 export const faults: readonly FaultDefinition[] = [...listed, defineLabelConflict(listed)];
 
-export const checkNames: readonly string[] = faults.flatMap(({ check, name }) => (check ? [name] : []));
-
 export const counters = faults.map(({ check }) => check?.counter).filter((counter) => counter !== undefined);
 
 export const faultsByName: ReadonlyMap<string, FaultDefinition> = new Map(faults.map((fault) => [fault.name, fault]));

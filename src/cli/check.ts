@@ -1,7 +1,6 @@
 import { insights } from '../insights/index.ts';
 import { sources } from '../sources/index.ts';
-import { readShippedAlerts } from './alerts/shipped-alerts.ts';
-import { listDisabledFeatures } from './alerts/switched-off.ts';
+import { findDisabled, listDisabledFeatures } from './alerts/switched-off.ts';
 import { checkAsService } from './check-as-service.ts';
 import { listVersionNeeds } from './configure/integrations.ts';
 import { listReceivers } from './configure/receivers.ts';
@@ -19,7 +18,10 @@ export async function check({ config: file = '', strict = false }: CliOptions): 
   for (const line of problems) process.stderr.write(`${line}\n`);
   for (const line of warnings) process.stderr.write(`${line} (warning)\n`);
   if (problems.length > 0 || (strict && warnings.length > 0)) return 1;
-  const notes = listDisabledFeatures(config, sources, insights, readShippedAlerts).map(
+  // The alerts come with the code of all checks, which is slow to load.
+  const hasDisabled = findDisabled(config, sources, insights).length > 0;
+  const alerts = hasDisabled ? (await import('./alerts/shipped-alerts.ts')).readShippedAlerts() : [];
+  const notes = listDisabledFeatures(config, sources, insights, alerts).map(
     ({ alerts, name, source }) => `${source}: ${name} is off; it disables ${alerts.join(', ')}`,
   );
   process.stdout.write(

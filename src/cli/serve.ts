@@ -19,6 +19,7 @@ import { createLogger, LogDestination } from '../telemetry/logger.ts';
 import { UncaughtErrorHandler } from '../telemetry/uncaught-errors.ts';
 import { version } from '../version.ts';
 import { compareRunningFiles } from './configure/running-files.ts';
+import './libraries.ts';
 import { splitAddress } from './listen-address.ts';
 import { openApp, pickSourcesAndStateFile } from './open-app.ts';
 import type { CliOptions } from './options.ts';

@@ -1,8 +1,11 @@
 import * as z from 'zod';
-import type { FaultDefinition } from '../checks/framework/definition.ts';
-import { delayKey, type LimitSettings, limitsByKey } from '../checks/framework/limits.ts';
-import type { Limit } from '../checks/framework/template.ts';
-import { faults, faultsByName } from '../checks/index.ts';
+import type { LimitSettings } from '../checks/framework/limits.ts';
+import { durationMsOf, prometheusDuration } from '../engine/units.ts';
+import { durationText } from './duration.ts';
+import type { FaultSummary, LimitSummary } from './fault-summary.ts';
+import { faultTable } from './fault-table.ts';
+
+/* Hundreds of keys share these schemas, because each new one adds to the start of every command. */
 
 /** @param error for 0 and less, where these are not allowed */
 const numberSchemas = (error?: string) => ({
@@ -10,39 +13,54 @@ const numberSchemas = (error?: string) => ({
   amount: z.number().gt(0, error),
   count: z.number().min(0),
 });
+const numbers = numberSchemas();
+const numbersOrOff = numberSchemas('must be more than 0, or false to switch it off');
 
-function switchOf({ isRequiredBecause: reason, name }: FaultDefinition) {
-  const choices = `${delayKey(name)} sets its delay${reason ? '' : ', and false switches it off'}`;
-  const off = z.literal(false, { error: `this alert has no threshold: ${choices}` });
-  return reason ? off.refine(() => false, `cannot be switched off, because ${reason}`) : off;
+const off = z.literal(false, {
+  error: ({ path }) =>
+    `this alert has no threshold: ${String(path?.at(-1))}.for sets its delay, and false switches it off`,
+});
+const optionalOff = off.optional();
+
+const neverOff = ({ isRequiredBecause: reason, name }: FaultSummary) =>
+  z
+    .literal(false, { error: `this alert has no threshold: ${name}.for sets its delay` })
+    .refine(() => false, `cannot be switched off, because ${reason}`);
+
+function thresholdOf(fault: FaultSummary, { defaultValue, help, key, kind }: LimitSummary) {
+  const choices = fault.isRequiredBecause ? [numbers[kind], neverOff(fault)] : [numbersOrOff[kind], off];
+  const value: z.ZodType<number | false> =
+    key === fault.name ? z.union(choices, { error: 'expected a number, or false' }) : numbers[kind];
+  return value.default(defaultValue).describe(help);
 }
 
-function thresholdKey([key, { defaultValue, help, kind }]: readonly [string, Limit]) {
-  const fault = faultsByName.get(key);
-  const number = numberSchemas(
-    fault && !fault.isRequiredBecause ? 'must be more than 0, or false to switch it off' : undefined,
-  )[kind];
-  const value: z.ZodType<number | false> = fault
-    ? z.union([number, switchOf(fault)], { error: 'expected a number, or false' })
-    : number;
-  return [key, value.default(defaultValue).describe(help)] as const;
+/** A delay is written into the rules, where Prometheus requires whole numbers and each unit once, the largest first. */
+const delay = durationText
+  .transform((text) =>
+    /^(\d+y)?(\d+w)?(\d+d)?(\d+h)?(\d+m)?(\d+s)?(\d+ms)?$/.test(text)
+      ? text
+      : prometheusDuration(durationMsOf(text)) || '0s',
+  )
+  .optional();
+
+function createSchema() {
+  const keys: Record<string, z.ZodType<LimitSettings[string]>> = {};
+  for (const fault of faultTable) for (const limit of fault.limits) keys[limit.key] = thresholdOf(fault, limit);
+  for (const fault of faultTable)
+    keys[fault.name] ??= fault.isRequiredBecause ? neverOff(fault).optional() : optionalOff;
+  for (const { name } of faultTable) keys[`${name}.for`] = delay;
+  return z.strictObject(keys);
 }
 
-const thresholds = Object.fromEntries([...limitsByKey].map(thresholdKey));
-
-/** Prometheus requires each unit at most once, the largest first. */
-export const alertDelay = z
-  .string({ error: 'not a duration, such as 10m' })
-  .regex(/^(?=\d)(\d+y)?(\d+w)?(\d+d)?(\d+h)?(\d+m)?(\d+s)?(\d+ms)?$/, 'not a duration, such as 10m');
+const defaults = Object.fromEntries(
+  faultTable.flatMap(({ limits }) => limits).map(({ defaultValue, key }) => [key, defaultValue]),
+);
 
 /** Schema of `limits:`. `rackwatch rules --config` writes the same values into the alert rules. */
 export const limitsConfig: z.ZodType<LimitSettings> = z
-  .strictObject({
-    ...thresholds,
-    ...Object.fromEntries(faults.map((fault) => [fault.name, thresholds[fault.name] ?? switchOf(fault).optional()])),
-    ...Object.fromEntries(faults.map(({ name }) => [delayKey(name), alertDelay.optional()])),
-  })
-  .prefault({})
+  .lazy(createSchema)
+  // Unlike `prefault`, this neither builds nor runs the schema if the file has no limits.
+  .default(defaults)
   .describe(
     'Thresholds and delays, by the name of the alert. The threshold of a check applies to the web UI, `preflight` and its alert after a reload. Other thresholds, and delays, are written into the rules. `ALERT.for: 10m` sets how long a fault must last before any one alert fires. `ALERT: false` [switches a fault off](../../docs/guides/silencing.md#switch-a-fault-off).',
   );

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { dirname } from 'node:path';
-import pino from 'pino';
+import type { Logger } from 'pino';
 import { systemClock } from '../engine/clock.ts';
 import { describeError } from '../engine/errors.ts';
 import type { AnyInsight } from '../engine/insight.ts';
@@ -49,9 +49,12 @@ export function checkConfig(
   };
 }
 
+/** Each method does nothing. A silent logger of pino would load twenty modules. */
+const silentLog = new Proxy({} as Logger, { get: () => () => undefined });
+
 /** Opens each source as `rackwatch serve` does, and closes it before it connects. */
 function inspectSources(configured: readonly ConfiguredSource[]): readonly Problem[] {
-  const io = { log: pino({ level: 'silent' }), clock: systemClock };
+  const io = { log: silentLog, clock: systemClock };
   return configured.flatMap(({ members = new Map<string, string>(), settings, source }) => {
     try {
       void source.open({ ...settings, members }, io).close();

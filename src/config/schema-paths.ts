@@ -10,6 +10,7 @@ export function keysAt(schema: unknown, path: readonly string[]): readonly strin
 /** Removes wrappers such as `optional` and `default`, and splits a union into its options. */
 export function unwrap(schema: z.core.$ZodTypes): readonly z.core.$ZodTypes[] {
   const { def } = schema._zod;
+  if (def.type === 'lazy') return unwrap((schema as z.core.$ZodLazy)._zod.innerType as z.core.$ZodTypes);
   if ('innerType' in def) return unwrap(def.innerType as z.core.$ZodTypes);
   if (def.type === 'pipe') return unwrap(def.in as z.core.$ZodTypes);
   if (def.type === 'union') return def.options.flatMap((option) => unwrap(option as z.core.$ZodTypes));

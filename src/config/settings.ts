@@ -5,6 +5,21 @@ import { duration } from './duration.ts';
 /** A metric name, with `*` as a wildcard. */
 const familyPattern = z.string().regex(/^[a-zA-Z0-9_:*]+$/, 'not a metric name; * matches any text');
 
+const seriesKeys = {
+  max_series: z
+    .int()
+    .min(1)
+    .optional()
+    .describe('Maximum number of series per target. Further series are dropped and counted, and an alert fires.'),
+  keep_families: z
+    .array(familyPattern)
+    .optional()
+    .describe('Metrics to expose: `["lxd_cpu_*", lxd_memory_MemTotal_bytes]`. All by default.'),
+  drop_families: z.array(familyPattern).optional().describe('Metrics to drop: `["lxd_filesystem_*"]`.'),
+};
+
+const [onByDefault, offByDefault] = [z.boolean().default(true), z.boolean().default(false)];
+
 /** Keys that all sources have in common. `configSchema` adds them to the keys of each source. */
 export const targetSettings = (
   collectors: readonly { name: string; help: string; isOptIn?: boolean }[],
@@ -19,20 +34,13 @@ export const targetSettings = (
     .describe(
       'Maximum age of the last values of a target or of a list that cannot be read. Their faults are then unknown.',
     ),
-  max_series: z
-    .int()
-    .min(1)
-    .optional()
-    .describe('Maximum number of series per target. Further series are dropped and counted, and an alert fires.'),
-  keep_families: z
-    .array(familyPattern)
-    .optional()
-    .describe('Metrics to expose: `["lxd_cpu_*", lxd_memory_MemTotal_bytes]`. All by default.'),
-  drop_families: z.array(familyPattern).optional().describe('Metrics to drop: `["lxd_filesystem_*"]`.'),
+  ...seriesKeys,
   collectors: z
     .strictObject(
       Object.fromEntries(
-        collectors.map(({ name, help, isOptIn }) => [name, z.boolean().default(!isOptIn).describe(help)] as const),
+        collectors.map(
+          ({ name, help, isOptIn }) => [name, (isOptIn ? offByDefault : onByDefault).describe(help)] as const,
+        ),
       ),
     )
     .prefault({})

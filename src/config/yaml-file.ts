@@ -1,4 +1,5 @@
 import {
+  Composer,
   type Document,
   isMap,
   isNode,
@@ -6,11 +7,11 @@ import {
   isSeq,
   LineCounter,
   type Node,
-  parseDocument,
   visit,
   type YAMLError,
+  YAMLParseError,
 } from 'yaml';
-import { findYamlExcess } from './yaml-limits.ts';
+import { parseWithinLimits } from './yaml-limits.ts';
 
 export interface YamlFile {
   /** Content as plain objects. */
@@ -35,15 +36,18 @@ export const withPlainSpaces = (text: string): string =>
 export function parseYaml(fileText: string, file: string): YamlFile {
   const text = withPlainSpaces(fileText);
   const lines = new LineCounter();
-  const excess = findYamlExcess(text);
-  if (excess)
+  const parsed = parseWithinLimits(text, lines);
+  if (!Array.isArray(parsed))
     return {
       value: undefined,
-      errors: [excess],
+      errors: [parsed],
       offsetOf: () => 0,
       formatPosition: (offset) => `${file}:${text.slice(0, offset).split('\n').length}`,
     };
-  const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
+  // With `true`, even an empty file has a document.
+  const [first, second] = new Composer().compose(parsed, true, text.length);
+  const document = first as Document.Parsed;
+  if (second) document.errors.push(new YAMLParseError([second.range[0], second.range[1]], 'MULTIPLE_DOCS', ''));
   const errors = withoutFollowUpErrors(document.errors).map(({ code, message, pos }) => {
     const lineOffset = text.lastIndexOf('\n', pos[0] - 1) + 1;
     const mistake = messagesByCode[code] === undefined ? findMistake(firstLine(text.slice(lineOffset))) : undefined;

@@ -1,4 +1,4 @@
-import { Lexer, Parser } from 'yaml';
+import { type CST, Lexer, type LineCounter, Parser } from 'yaml';
 
 /** A configuration with 10,000 BMCs has about 50,000 values and 6 levels. */
 const MAX_VALUES = 200_000;
@@ -6,12 +6,19 @@ const MAX_DEPTH = 64;
 /** The search for duplicate keys compares each key with all others. */
 const MAX_KEYS = 5000;
 
-/** Finds the first place at which the text exceeds a limit, before a complete parse would exhaust memory or stack. */
-export function findYamlExcess(text: string): { readonly offset: number; readonly message: string } | undefined {
-  const parser = new Parser();
+interface Excess {
+  readonly offset: number;
+  readonly message: string;
+}
+
+/** Returns the syntax tree, or the first place at which the text exceeds a limit, before it exhausts memory or stack. */
+export function parseWithinLimits(text: string, lines: LineCounter): CST.Token[] | Excess {
+  const parser = new Parser(lines.addNewLine);
+  lines.addNewLine(0);
+  const tokens: CST.Token[] = [];
   let values = 0;
   for (const lexeme of new Lexer().lex(text)) {
-    Array.from(parser.next(lexeme));
+    for (const token of parser.next(lexeme)) tokens.push(token);
     const { offset, stack } = parser;
     const top = stack.at(-1);
     const isMapping = top?.type === 'block-map' || (top?.type === 'flow-collection' && top.start.source === '{');
@@ -22,5 +29,5 @@ export function findYamlExcess(text: string): { readonly offset: number; readonl
     if (isMapping && top.items.length > MAX_KEYS)
       return { offset, message: `this mapping has more than the limit of ${MAX_KEYS} keys` };
   }
-  return undefined;
+  return [...tokens, ...parser.end()];
 }

@@ -58,3 +58,14 @@ test.each(['0s', '0', 0])('%j is no time', (value) => {
 test('timers get whole milliseconds, and the rate limit keeps the fraction', () => {
   expect([duration().parse('500us'), loadInterval('500us')]).toEqual([1, 0.5]);
 });
+
+test.each([
+  ['90s', '90s'],
+  ['1h30m', '1h30m'],
+  ['30m1h', '1h30m'],
+  ['1.5h', '1h30m'],
+  ['1D', '24h'],
+  ['0', '0s'],
+])('the delay %s is written as %s, which Prometheus accepts', (text, written) => {
+  expect(load(`limits: { CephOsdDown.for: ${text} }`).limits['CephOsdDown.for']).toBe(written);
+});

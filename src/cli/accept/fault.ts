@@ -1,4 +1,4 @@
-import { checkNames, faults as definitions } from '../../checks/index.ts';
+import { faultTable } from '../../config/fault-table.ts';
 import { suggest } from '../../config/messages.ts';
 import { sleep } from '../../engine/clock.ts';
 import { shellWord } from '../../engine/shell-word.ts';
@@ -12,6 +12,7 @@ import { requireFreeSpace } from './free-space.ts';
 import { formatId, listCommands, print, refuse } from './list.ts';
 import { type Installation, type RecentFaults, readNamedAcceptances, readRecentFaults } from './recent-faults.ts';
 
+const checkNames = faultTable.filter(({ hasCheck }) => hasCheck).map(({ name }) => name);
 const validChecks = [...checkNames, ...sources.flatMap(({ profile }) => ['cluster', ''].map(profile.unreachableAlert))];
 
 const findCheck = (word: string): string | undefined => validChecks.find((name) => equalsIgnoringCase(name, word));
@@ -94,9 +95,9 @@ function requireCheck({ check, word }: FaultQuery, { known }: RecentFaults): str
   const name = check ?? word;
   const valid = findCheck(name) ?? known.find(({ formerId }) => formerId?.check === name)?.formerId?.check;
   if (valid !== undefined) return valid;
-  const definition = definitions.find((candidate) => equalsIgnoringCase(candidate.name, name));
+  const definition = faultTable.find((candidate) => equalsIgnoringCase(candidate.name, name));
   if (definition) {
-    const exception = definition.alert.reports ? ', unless you accept the fault that causes it' : '';
+    const exception = definition.hasCause ? ', unless you accept the fault that causes it' : '';
     throw new Error(
       `the alert ${definition.name} has no check to accept; it needs a silence in Alertmanager${exception}`,
     );

@@ -12,29 +12,30 @@ export interface DisabledFeature {
   readonly alerts: readonly string[];
 }
 
-/** Lists disabled collectors and insights that alerts need. Calls `readAlerts` only if any is disabled. */
-export function listDisabledFeatures(
+/** The collectors and insights that the configuration disables. No alert needs an opt-in collector. */
+export const findDisabled = (config: Config, sources: readonly AnySource[], insights: readonly AnyInsight[]) => [
+  ...sources.flatMap((source) => {
+    const settings = config.sources[source.name] as SourceSettings | undefined;
+    const collectors = source.collectors.filter(
+      ({ isOptIn, name }) => !isOptIn && settings?.collectors[name] === false,
+    );
+    return collectors.map(({ metrics, name }) => ({ source: source.name, name, metrics }));
+  }),
+  ...insights
+    .filter(({ name }) => config.insights[name] === false)
+    .map(({ metrics, name }) => ({ source: 'insights', name, metrics })),
+];
+
+/** Lists disabled collectors and insights that alerts need. */
+export const listDisabledFeatures = (
   config: Config,
   sources: readonly AnySource[],
   insights: readonly AnyInsight[],
-  readAlerts: () => readonly ShippedAlert[],
-): readonly DisabledFeature[] {
-  const disabled = [
-    ...sources.flatMap((source) => {
-      const settings = config.sources[source.name] as SourceSettings | undefined;
-      const collectors = source.collectors.filter(({ name }) => settings?.collectors[name] === false);
-      return collectors.map(({ metrics, name }) => ({ source: source.name, name, metrics }));
-    }),
-    ...insights
-      .filter(({ name }) => config.insights[name] === false)
-      .map(({ metrics, name }) => ({ source: 'insights', name, metrics })),
-  ];
-  if (disabled.length === 0) return [];
-  const alerts = readAlerts();
-  return disabled
+  alerts: readonly ShippedAlert[],
+): readonly DisabledFeature[] =>
+  findDisabled(config, sources, insights)
     .map(({ metrics, name, source }) => ({ source, name, alerts: alertsUsing(metrics.map(nameOf), alerts) }))
     .filter((entry) => entry.alerts.length > 0);
-}
 
 const nameOf = ({ name }: Metric): string => name;
 

@@ -19,7 +19,7 @@ export function listAlertsThatCannotFire(input: DoctorInput): readonly AlertsTha
   // The collector `neighbors` exposes the roles, so disabling it is a mistake if roles are configured.
   const isMistake = (source: string, name: string) =>
     source === 'frr' && name === 'neighbors' && roles.some((role) => (frr?.roles[role].length ?? 0) > 0);
-  const disabled = listDisabledFeatures(config, sources, insights, () => alerts).map(
+  const disabled = listDisabledFeatures(config, sources, insights, alerts).map(
     ({ name, source, ...entry }): AlertsThatCannotFire => ({
       source,
       reason: `${source === 'insights' ? 'insights' : 'collectors'}: ${name}: is false`,

@@ -44,20 +44,24 @@ export class NotSentError extends SourceError {}
 export class HttpClient {
   readonly endpoint: string;
   readonly #options: HttpOptions;
-  readonly #pool: Pool;
+  readonly #origin: URL;
+  readonly #poolOptions: Pool.Options;
   readonly #budget: ByteBudget | undefined;
+  #pool: Pool | undefined;
+  #isClosed = false;
 
   constructor(options: HttpOptions) {
     const { connections = 6, endpoint, keepAliveMs, maxBytesPerMinute } = options;
     this.#budget = maxBytesPerMinute === undefined ? undefined : new ByteBudget(maxBytesPerMinute);
     this.endpoint = endpoint;
     this.#options = options;
-    this.#pool = new Pool(socketPathOf(endpoint) === undefined ? endpoint : 'http://localhost', {
+    this.#origin = new URL(socketPathOf(endpoint) === undefined ? endpoint : 'http://localhost');
+    this.#poolOptions = {
       connections,
       allowH2: false,
       connect: createConnector(endpoint, options),
       ...keepAliveOptions(keepAliveMs),
-    });
+    };
   }
 
   /**
@@ -79,8 +83,16 @@ export class HttpClient {
   }
 
   /** Aborts pending requests. */
-  close(): Promise<void> {
-    return this.#pool.destroy();
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await this.#pool?.destroy();
+  }
+
+  /** The first request creates the pool, so that `check` can open a source without loading undici. */
+  #openPool(): Pool {
+    this.#pool ??= new Pool(this.#origin, this.#poolOptions);
+    if (this.#isClosed) void this.#pool.destroy();
+    return this.#pool;
   }
 
   /** Uses undici's `dispatch`, because the streams of its `request` are too expensive at about 60 requests a scrape. */
@@ -105,7 +117,7 @@ export class HttpClient {
       const reader = new ResponseReader({ path, credentials, maxBodyBytes, budget: this.#budget });
       const credentialHeaders = authorization === undefined ? {} : { authorization };
       const allHeaders = { 'user-agent': 'rackwatch', ...credentialHeaders, ...headers };
-      this.#pool.dispatch(
+      this.#openPool().dispatch(
         { method, path: fullPath(request), body: body ?? null, headers: allHeaders },
         {
           onRequestStart(requestController) {

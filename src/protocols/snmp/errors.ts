@@ -7,8 +7,6 @@ interface SnmpError extends Error {
   readonly code?: number;
 }
 
-const { ErrorStatus, ResponseInvalidCode } = snmp;
-
 /** A secret could not be read. No request was sent, so the state of the agent is unknown. */
 export class UnreadableCredentialsError extends SourceError {
   constructor(address: string, cause: unknown) {
@@ -17,13 +15,14 @@ export class UnreadableCredentialsError extends SourceError {
 }
 
 export const isTooBig = ({ name, status }: SnmpError): boolean =>
-  name === 'RequestFailedError' && status === ErrorStatus.TooBig;
+  name === 'RequestFailedError' && status === snmp.ErrorStatus.TooBig;
 
 export const isTimeout = ({ name }: Error): boolean => name === 'RequestTimedOutError';
 
 /** Occurs if the agent's clock was reset, for example by erasing its configuration. A new session resynchronises. */
 export const isOutsideTimeWindow = ({ code, message, name }: SnmpError): boolean =>
-  name === 'ResponseInvalidError' && (code === ResponseInvalidCode.ENotInTimeWindow || /time window/i.test(message));
+  name === 'ResponseInvalidError' &&
+  (code === snmp.ResponseInvalidCode.ENotInTimeWindow || /time window/i.test(message));
 
 export function toSourceError(error: SnmpError, address: string, usesCommunity: boolean): SourceError {
   if (error instanceof SourceError) return error;
@@ -33,10 +32,11 @@ export function toSourceError(error: SnmpError, address: string, usesCommunity: 
     return withCause('timeout', `no answer from ${address}: it is unreachable, or ${secret} is wrong`);
   }
   if (error.name === 'RequestFailedError') {
-    const isForbidden = error.status === ErrorStatus.NoAccess || error.status === ErrorStatus.AuthorizationError;
+    const isForbidden =
+      error.status === snmp.ErrorStatus.NoAccess || error.status === snmp.ErrorStatus.AuthorizationError;
     return withCause(isForbidden ? 'forbidden' : 'unavailable', `${address} rejects the request`);
   }
-  if (error.code === ResponseInvalidCode.EAuthFailure || error.code === ResponseInvalidCode.ECouldNotDecrypt)
+  if (error.code === snmp.ResponseInvalidCode.EAuthFailure || error.code === snmp.ResponseInvalidCode.ECouldNotDecrypt)
     return withCause('auth', `${address} rejects the user`);
   return withCause('protocol', `invalid response from ${address}`);
 }

@@ -4,13 +4,12 @@ import snmp, { type Varbind } from 'net-snmp';
 /** Octet strings are not decoded, because their meaning depends on the column. Object identifiers are strings. */
 export type SnmpValue = number | bigint | Buffer | string;
 
-const { Counter64, EndOfMibView, NoSuchInstance, NoSuchObject } = snmp.ObjectType;
-
 /** Compares object identifiers and row indexes numerically, which is the order of an SNMP walk. */
 export const { compare: compareOids } = new Intl.Collator('en', { numeric: true });
 
 /** Returns undefined if the agent reports that the value does not exist. */
 export function readValue({ type, value }: Varbind): SnmpValue | undefined {
+  const { Counter64, EndOfMibView, NoSuchInstance, NoSuchObject } = snmp.ObjectType;
   if (type === NoSuchObject || type === NoSuchInstance || type === EndOfMibView) return undefined;
   if (type === Counter64 && Buffer.isBuffer(value)) return toBigInt(value);
   return typeof value === 'number' || typeof value === 'string' || Buffer.isBuffer(value) ? value : undefined;

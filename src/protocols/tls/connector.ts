@@ -29,7 +29,8 @@ export function createConnector(
 ): buildConnector.connector {
   const socketPath = socketPathOf(endpoint);
   if (endpoint.startsWith('http:') && (pin !== undefined || identity !== undefined)) return rejectPlainHttp(endpoint);
-  if (socketPath !== undefined) return buildConnector({ socketPath, timeout: CONNECT_TIMEOUT_MS });
+  if (socketPath !== undefined)
+    return (options, callback) => buildConnector({ socketPath, timeout: CONNECT_TIMEOUT_MS })(options, callback);
   const build = () =>
     buildConnector({
       secureContext: endpoint.startsWith('http:') ? undefined : trustFor({ ca, identity, pin }).context,

@@ -35,7 +35,7 @@ test('resolves recording rules in alerts', () => {
 });
 
 const off = (text: string) =>
-  listDisabledFeatures(parseConfig(configSchema(sources, insights), text, 'test'), sources, insights, () => alerts);
+  listDisabledFeatures(parseConfig(configSchema(sources, insights), text, 'test'), sources, insights, alerts);
 
 test('lists disabled collectors and insights with their alerts', () => {
   expect(off('sources: { frr: { routers: [{ name: a, sockets: /x }] } }')).toEqual([]);

@@ -71,8 +71,8 @@ describe('rackwatch rules --config', () => {
   test.each([
     ['CephOsdNearlyFul: 0.7', 'did you mean CephOsdNearlyFull?'],
     ['CephOsdNearlyFull: 80', 'limits.CephOsdNearlyFull: '],
-    ['CephOsdDown.for: 10', 'not a duration, such as 10m'],
-    ['CephOsdDown.for: 30m1h', 'not a duration, such as 10m'],
+    ['CephOsdDown.for: 10', 'not a duration: use a number and a unit'],
+    ['CephOsdDown.for: 1M', 'not a duration: use a number and a unit'],
     ['CephOsdDown: 10m', 'CephOsdDown.for sets its delay'],
     ['HostDiskNearlyFull: 0', 'must be more than 0, or false to switch it off'],
     ['OvnDatabaseSplit: 2', 'has no threshold'],
