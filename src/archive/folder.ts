@@ -3,7 +3,7 @@ import { disk } from './disk.ts';
 
 const folderOf = (stateFile: string): string => `${stateFile}.archive`;
 
-/** A file in the folder beside the state file, which releases before 0.5.0 never open. */
+/** A file in the folder beside the state file. */
 export const archiveFile = (stateFile: string, name: string): string => join(folderOf(stateFile), name);
 
 /** Call it before each write, because an operator may delete the folder at any time. */

@@ -111,7 +111,7 @@ const bmcLogCritical = defineFault({
     severity: 'warning',
     comment: [
       'A loss of power may be a part of a maintenance.',
-      'The last term is for entries of unknown age, and for exporters before 0.5.0. It avoids increase(), which in',
+      'The last term is for entries of unknown age. It avoids increase(), which in',
       'VictoriaMetrics counts the first sample of a series, and thus old events. After a reset of the counter, all its',
       'events are new. Aggregated over the logs of one BMC, because many write the same event to two logs.',
     ],
@@ -149,7 +149,7 @@ const bmcMemoryErrors = defineFault({
     component: 'hardware',
     severity: 'warning',
     comment: [
-      'The second term is for entries of unknown age, and for exporters before 0.5.0.',
+      'The second term is for entries of unknown age.',
       'Avoids increase(), like BmcLogCritical. All events of the counter are new if it was reset, or if it appeared',
       'with the first error and therefore has fewer samples than the counters of other kinds. Aggregated over the',
       'kinds, to compare with the oldest series.',

@@ -159,7 +159,7 @@ const checkUserRules = ({ file, rules }: LoadedGroup): readonly Change[] =>
       })),
   );
 
-/** Users may have renamed the job, and configurations of earlier releases do not set the label `exporter`. */
+/** Users may have renamed the job, and the job need not have the label `exporter`. */
 const isRackwatch = ({ labels, scrapeUrl }: ScrapeTarget): boolean =>
   labels['exporter'] === 'rackwatch' || labels['job'] === 'rackwatch' || /:9947\//.test(scrapeUrl);
 

@@ -14,7 +14,7 @@ const MAX_ROWS = 10;
 /** ntfy, Telegram and Discord take 4096. The escapes for Discord can double the text, and the link follows it. */
 const MAX_TEXT_BYTES = 1900;
 
-/** The same in each replica. With the severity none, the pages ignore the alert, and so do the routes of earlier releases. */
+/** The same in each replica. With the severity none, the pages ignore the alert, and only its own route sends it. */
 export const reportLabels = (cluster: string, week: string) => ({
   ...ownLabel,
   alertname: REPORT_ALERT,

@@ -2,7 +2,7 @@ import type { Memory } from '../../engine/memory.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
 import type { ThingMemory } from './memory.ts';
 
-/** Earlier releases reject a thing with further fields, so the value of an entry has the form of a parent. */
+/** The state file stores an entry as a thing, and its value as the parent of that thing. */
 const VALUE = 'value';
 
 export const isEntryOfReader = ({ of }: KnownThing): boolean => of?.kind === VALUE;

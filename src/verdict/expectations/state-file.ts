@@ -58,7 +58,7 @@ const periodsSchema = z.object({
   missed: z.array(thingKey.extend({ missingSinceMs: z.number(), observedMs: z.number() })),
 });
 
-/** A separate file, because earlier releases reject a state file with additional fields. */
+/** How long each thing has been missing is stored in a separate file. */
 export const periodFile = (file: string): string => `${file}.missed`;
 
 export function writeMissingPeriods(file: string, missed: readonly MissingPeriod[]): void {

@@ -13,7 +13,7 @@ const MAX_AGE_FOR_COMMANDS_MS = HOUR_MS;
 const INTERVAL_WITH_FAULTS_MS = MINUTE_MS;
 const INTERVAL_MS = 10 * MINUTE_MS;
 
-/** The last verdict, with the counts on which it rests. Earlier releases could not read a state file that contained it. */
+/** The last verdict, with the counts on which it rests. */
 const verdictFormat: StateFormat<StoredVerdict> = {
   suffix: '.verdict',
   name: 'the last verdict',

@@ -157,7 +157,7 @@ const fileWith = (finding: z.ZodType) =>
       ),
       unwatched: texts,
     }),
-    // Releases before 0.7 lack the rest, and ignore it.
+    // Files from before 0.7 lack the rest.
     switchedOff: optional(z.array(finding)),
     unread: texts,
     counts: optional(z.array(countSchema)),

@@ -12,7 +12,7 @@ export interface Acceptance extends FindingId {
   readonly untilMs: number;
   /** Otherwise it also covers the fault if that ends and returns. */
   readonly endsWithFault?: boolean | undefined;
-  /** It ends after an hour of observed health. This overrides `endsWithFault`, which earlier releases still read. */
+  /** It ends after an hour of observed health. This overrides `endsWithFault`. */
   readonly endsAfterRecovery?: boolean | undefined;
   /** The worst state that is covered. Undefined until the fault has been seen. */
   readonly state?: FindingState | undefined;

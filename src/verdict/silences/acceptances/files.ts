@@ -4,7 +4,7 @@ import { findingKey, findingStates } from '../../../checks/framework/finding.ts'
 import { appendLines, compactExpired, parseLines, readIfExists, splitLines } from '../../store/line-file.ts';
 import type { Acceptance, AcceptanceList } from './acceptance.ts';
 
-/** Says what is accepted, and until when. The last line of a finding counts. Earlier releases reject other fields. */
+/** Says what is accepted, and until when. The last line of a finding counts. */
 const entrySchema = z.strictObject({
   check: z.string(),
   thing: z.string(),
