@@ -34,7 +34,7 @@ export const storage = defineDashboard({
       line(7, ceph.iops(ofPool), ceph.throughput(ofPool), ceph.latency(ofClass)),
       line(9, [ceph.capacity('Usage by class', ofClass), 7], [capacity.usageByOsd, 10], health.osdStates),
     ),
-    row('Pools', line(7, capacity.pools)),
+    row('Pools', line(7, capacity.pools), line(7, performance.iopsByPool)),
     row('OSDs', line(9, [performance.osds, 14], performance.commitLatencyByOsd)),
     faultRow(
       faults,
@@ -43,7 +43,7 @@ export const storage = defineDashboard({
         4,
       ]),
     ),
-    collapsed('I/O by pool and instance', line(8, performance.iopsByPool, performance.topIops, performance.topLatency)),
+    collapsed('Instances', line(8, performance.topIops, performance.topLatency)),
     collapsed('Drives', line(10, physicalDrives)),
     collapsed(
       'Recovery',
