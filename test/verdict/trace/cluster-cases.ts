@@ -165,7 +165,11 @@ export const clusterCases = {
     [{ ...bOffline, ...ceph([2]) }, 90],
     [{ ...healthy, ...ceph([2]) }, 400],
   ),
-  'alert.keepInhibitedWithoutFinding': history(healthy, [silent, 240], [healthy, 400]),
+  'alert.keepInhibitedWithoutFinding': history(
+    { ...healthy, ...ceph() },
+    [{ ...bOffline, ...ceph([2]) }, 90],
+    [{ ...healthy, ...ceph() }, 400],
+  ),
   'alert.keepResolved': crashAndRepair,
   'alert.keepPeriod': crashAndRepair,
   'alert.keepSilenced': (cluster) => {
