@@ -21,7 +21,9 @@ import { listenOn, parseListen, serverUrl, stop, waitForStopSignal } from './ser
 export async function demo(options: CliOptions): Promise<number> {
   const { listen, scenario, server: serverName = 'lxd', speed = '1' } = options;
   chooseRackSize(parseSize(options));
-  const { ScenarioRunner, findScenario, describeRack, instances, simulatePast, startDemoRack } = await loadDemo();
+  const { ScenarioRunner, findScenario, describeRack, instances, simulatePast, startDemoRack } = await import(
+    '../demo/simulation.ts'
+  );
   if (scenario !== undefined) findScenario(scenario);
   const clock = createLateClock();
   const rack = await startDemoRack(clock, parseSpeed(speed), parseServer(serverName));
@@ -111,15 +113,6 @@ async function readTwice(app: App, clock: ReturnType<typeof createLateClock>): P
   clock.catchUp();
   await read();
 }
-
-/** Call this after `chooseRackSize`: these modules build the simulated cluster when they are imported. */
-const loadDemo = async () => ({
-  ...(await import('../demo/rack.ts')),
-  ...(await import('../demo/index.ts')),
-  ...(await import('../demo/past/index.ts')),
-  ...(await import('../demo/scenario-runner.ts')),
-  ...(await import('../demo/scenarios/index.ts')),
-});
 
 const parseSize = (options: CliOptions): Partial<RackSize> =>
   Object.fromEntries(

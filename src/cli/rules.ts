@@ -52,11 +52,4 @@ export async function rules(options: CliOptions): Promise<number> {
 }
 
 /** Imports the sources only here, because loading them takes longer than the rest of the command. */
-async function readConfig(file: string) {
-  const { loadConfig } = await import('../config/load.ts');
-  const { insights } = await import('../insights/index.ts');
-  const { sources } = await import('../sources/index.ts');
-  const { ruleSettingsOf } = await import('./alerts/rule-settings.ts');
-  const config = loadConfig(file, sources, insights);
-  return { limits: config.limits, settings: ruleSettingsOf(config) };
-}
+const readConfig = async (file: string) => (await import('./alerts/read-config.ts')).readConfig(file);
