@@ -3,6 +3,7 @@
 set -eu
 here=$(dirname "$0")
 options=" ${*//=/ } "
+set -- --import "$(realpath "$here/compile-jsx.ts")" "$@"
 [[ $options != *' --help '* && $options != *' -h '* ]] || exec node "$@"
 if [[ $options != *' --only pages '* && ! -d $here/node_modules/@grafana/prometheus ]]; then
   echo 'installing the components of Grafana, only before the first use: about 600 MB in tools/preview/node_modules'
