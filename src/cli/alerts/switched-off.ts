@@ -34,7 +34,11 @@ export const listDisabledFeatures = (
   alerts: readonly ShippedAlert[],
 ): readonly DisabledFeature[] =>
   findDisabled(config, sources, insights)
-    .map(({ metrics, name, source }) => ({ source, name, alerts: alertsUsing(metrics.map(nameOf), alerts) }))
+    .map(({ metrics, name, source }) => {
+      const readers = alertsUsing(metrics.map(nameOf), alerts);
+      const needing = alerts.filter((alert) => readers.includes(alert.name) || alert.needsCollector?.(source, name));
+      return { source, name, alerts: needing.map((alert) => alert.name) };
+    })
     .filter((entry) => entry.alerts.length > 0);
 
 const nameOf = ({ name }: Metric): string => name;

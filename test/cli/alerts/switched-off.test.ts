@@ -89,3 +89,10 @@ test('alerts for two types of servers use the metrics of both', () => {
   const [warnings] = off('sources: { incus: { endpoints: ["unix:///x"], collectors: { warnings: false } } }');
   expect(warnings).toEqual({ source: 'incus', name: 'warnings', alerts: ['ServerWarningActive'] });
 });
+
+test('check names an alert that needs a collector, but none of its metrics', async () => {
+  const file = configFile('sources: { lxd: { endpoints: ["unix:///no-such"], collectors: { hosts: false } } }');
+  expect((await rackwatch('check', '--config', file)).stdout).toMatch(
+    /^lxd: hosts is off; it disables .*MemberMemoryFull/m,
+  );
+});
