@@ -33,7 +33,7 @@ export function probeRoute(server: FastifyInstance, app: App): void {
     app.recordScrape(scrapeTimeoutMs(request) !== undefined);
     try {
       const chunks = await app.probe(source, target, module, app.deadline(scrapeTimeoutMs(request)));
-      return sendMetrics(reply, chunks);
+      return await sendMetrics(request, reply, chunks);
     } catch (error) {
       return sendSourceError(reply, error);
     }

@@ -3,6 +3,7 @@ import { createRequire } from 'node:module';
 import etag from '@fastify/etag';
 import type { FastifyInstance } from 'fastify';
 import { icons } from '../ui/icon.ts';
+import { sendText } from './send-metrics.ts';
 
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 
@@ -40,6 +41,6 @@ export async function assetRoute(server: FastifyInstance): Promise<void> {
     if (!load) return reply.callNotFound();
     const text = loaded.getOrInsertComputed(name, load);
     reply.header('cache-control', 'no-cache').type(`${types[name.split('.').at(-1) ?? '']}; charset=utf-8`);
-    return reply.send(text);
+    return sendText(request, reply, text);
   });
 }

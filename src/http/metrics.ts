@@ -20,7 +20,7 @@ export function metricsRoute(server: FastifyInstance, app: App): void {
     }
     app.recordScrape(scrapeTimeoutMs(request) !== undefined);
     const chunks = await app.scrape(app.deadline(scrapeTimeoutMs(request)), filter, () => request.socket.destroyed);
-    return sendMetrics(reply, chunks);
+    return sendMetrics(request, reply, chunks);
   });
 }
 

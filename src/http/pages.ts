@@ -10,6 +10,7 @@ import { assetRoute } from './assets.ts';
 import { liveRoute } from './live.ts';
 import { MonitoringReader } from './monitoring.ts';
 import { readRunbook } from './runbooks.ts';
+import { sendText } from './send-metrics.ts';
 import { inTurn } from './turns.ts';
 
 /** The symbols of the states are images in the stylesheet. */
@@ -46,10 +47,10 @@ async function renderWithArchive(visit: () => Visit, view: View): Promise<Render
   return render();
 }
 
-function sendPage(reply: FastifyReply, { html, isFound }: Rendered): FastifyReply {
+function sendPage(request: FastifyRequest, reply: FastifyReply, { html, isFound }: Rendered): Promise<FastifyReply> {
   reply.code(isFound ? 200 : 404).type('text/html; charset=utf-8');
   reply.header('content-security-policy', contentSecurityPolicy).header('cache-control', 'no-store');
-  return reply.send(html);
+  return sendText(request, reply, html);
 }
 
 /** The pages with their files, their runbooks and their updates. */
@@ -68,13 +69,13 @@ export function pageRoutes(server: FastifyInstance, app: App, requiresLogin: () 
     server.get<{ Querystring: { part?: unknown } }>(route, async (request, reply) => {
       if (Array.isArray(request.query.part)) return reply.code(400).send('name one part: /?part=ID\n');
       const reboots = showsReboots(route) ? await rebootAnswers(app) : undefined;
-      return sendPage(reply, await renderWithArchive(() => visitOf(request, reboots), view));
+      return sendPage(request, reply, await renderWithArchive(() => visitOf(request, reboots), view));
     });
   server.get<{ Params: { name: string } }>('/runbooks/:name', async (request, reply) => {
     // Alerts and other runbooks link to the name of the file.
     const name = request.params.name.replace(/\.md$/, '') || 'README';
     const html = await readRunbook(name);
-    return sendPage(reply, renderPage(visitOf(request), html === undefined ? undefined : runbook(name, html)));
+    return sendPage(request, reply, renderPage(visitOf(request), html === undefined ? undefined : runbook(name, html)));
   });
   server.get('/runbooks', (_request, reply) => reply.redirect('runbooks/README'));
   server.register(assetRoute);

@@ -1,5 +1,3 @@
-import { constants } from 'node:zlib';
-import compress, { type FastifyCompressOptions } from '@fastify/compress';
 import Fastify, { type FastifyInstance } from 'fastify';
 import { Histogram } from 'prom-client';
 import type { App } from '../app.ts';
@@ -25,15 +23,6 @@ const serverOptions = {
   schemaController: { compilersFactory: { buildValidator: rejectSchema, buildSerializer: rejectSchema } },
 };
 
-const compression: FastifyCompressOptions = {
-  encodings: ['gzip'],
-  threshold: 256,
-  // A higher level would only save a tenth of the size, and cost much more CPU time. Each chunk waits for a turn of the
-  // event loop, which is slow while a large cluster is being read.
-  zlibOptions: { level: constants.Z_BEST_SPEED, chunkSize: 64 * 1024 },
-  globalDecompression: false,
-};
-
 export function buildServer(app: App, web?: WebConfig): FastifyInstance {
   const server = (web?.tls
     ? Fastify({ ...serverOptions, https: web.tls })
@@ -43,10 +32,16 @@ export function buildServer(app: App, web?: WebConfig): FastifyInstance {
   controlAccess(server, () => app.config.hosts);
   limitRequests(server);
   const currentWebConfig = web && applyWebConfig(server, web, app.log);
-  // The plugin only sees the routes that are added after it has loaded.
-  server
-    .register(compress, compression)
-    .after(() => addRoutes(server, app, () => (currentWebConfig?.().users.size ?? 0) > 0));
+  metricsRoute(server, app);
+  adminRoutes(server, app);
+  verdictRoute(server, app);
+  eventsRoute(server, app);
+  reportRoute(server, app);
+  preflightRoute(server, app);
+  probeRoute(server, app);
+  serviceDiscoveryRoute(server, app);
+  pageRoutes(server, app, () => (currentWebConfig?.().users.size ?? 0) > 0);
+  if (app.demo) demoRoutes(server, app.demo);
   server.setNotFoundHandler((_request, reply) => reply.code(404).type('text/plain').send('Not found.\n'));
   server.setErrorHandler((error: Error & { statusCode?: number }, _request, reply) => {
     const status = error.statusCode ?? 500;
@@ -57,19 +52,6 @@ export function buildServer(app: App, web?: WebConfig): FastifyInstance {
       .send(status >= 500 ? 'Internal error; see the log.\n' : `${error.message}\n`);
   });
   return server;
-}
-
-function addRoutes(server: FastifyInstance, app: App, requiresLogin: () => boolean): void {
-  metricsRoute(server, app);
-  adminRoutes(server, app);
-  verdictRoute(server, app);
-  eventsRoute(server, app);
-  reportRoute(server, app);
-  preflightRoute(server, app);
-  probeRoute(server, app);
-  serviceDiscoveryRoute(server, app);
-  pageRoutes(server, app, requiresLogin);
-  if (app.demo) demoRoutes(server, app.demo);
 }
 
 /** Labels durations with the route pattern, because the requested path would let clients create any label value. */

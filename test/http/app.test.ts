@@ -30,7 +30,7 @@ test('uses gzip if the client accepts it', async () => {
   const packed = await ask('gzip, deflate');
   expect(packed.headers['content-encoding']).toBe('gzip');
   expect(gunzipSync(packed.rawPayload).toString()).toContain('fake_value');
-  for (const accept of [undefined, '', 'br', 'gzip;q=0', 'gzip; q=0.0', '*;q=0']) {
+  for (const accept of [undefined, '', 'br', 'gzip;q=0', 'gzip; q=0.0', '*, gzip;q=0', '*;q=0']) {
     const plain = await ask(accept);
     expect(plain.headers['content-encoding'], String(accept)).toBeUndefined();
     expect(plain.headers['vary']).toBe('accept-encoding');

@@ -106,8 +106,13 @@ test('pages and their files are compressed, and allow nothing inline', async () 
   expect((await statusServer.inject({ url: '/assets/style.css', headers: { 'if-none-match': etag } })).statusCode).toBe(
     304,
   );
-  const headers = { 'if-none-match': etag, 'accept-encoding': 'gzip' };
-  expect(await statusServer.inject({ url: '/assets/style.css', headers })).toMatchObject({ statusCode: 304, body: '' });
+  const headers = { 'accept-encoding': 'gzip' };
+  const packed = await statusServer.inject({ url: '/assets/style.css', headers });
+  const repeated = { ...headers, 'if-none-match': packed.headers.etag ?? '' };
+  expect(await statusServer.inject({ url: '/assets/style.css', headers: repeated })).toMatchObject({
+    statusCode: 304,
+    body: '',
+  });
 });
 
 test.each(['/servers/none', '/instances/web/none', '/osds/99', '/assets/none.js', '/assets/..%2F..%2Fpackage.json'])(
