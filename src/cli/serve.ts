@@ -8,6 +8,7 @@ import { parseConfig } from '../config/problems.ts';
 import { keysOfStart } from '../config/reloader.ts';
 import { type Config, listenAddress } from '../config/schema.ts';
 import { bracketIPv6 } from '../engine/brackets.ts';
+import { sleep } from '../engine/clock.ts';
 import { createCpuWatch } from '../engine/cpu-shortage.ts';
 import { describeError } from '../engine/errors.ts';
 import { buildServer } from '../http/server.ts';
@@ -131,7 +132,7 @@ const SHUTDOWN_TIMEOUT_MS = DRAIN_MS + 4000;
 
 /** Stops accepting requests, waits for open ones up to DRAIN_MS, and closes the application. */
 export async function stop(server: FastifyInstance, app: App): Promise<void> {
-  await Promise.race([stopGracefully(server, app), new Promise((resolve) => setTimeout(resolve, SHUTDOWN_TIMEOUT_MS))]);
+  await Promise.race([stopGracefully(server, app), sleep(SHUTDOWN_TIMEOUT_MS)]);
 }
 
 async function stopGracefully(server: FastifyInstance, app: App): Promise<void> {
