@@ -71,7 +71,6 @@ async function waitForYes(ask: Client['ask'], waitMs: number, isQuiet: boolean):
     const reasons = enumerate(result.reasons.map(({ text }) => plainText(text)));
     if (!isQuiet && reasons !== printedReasons) process.stderr.write(`waiting because ${reasons}\n`);
     printedReasons = reasons;
-    // Unlike `delay` of the engine, this timer keeps the process alive.
     await sleep(Math.min(RETRY_MS, remainingMs));
   }
 }

@@ -12,7 +12,7 @@ import {
   readServer,
   readStatus,
 } from './cluster.ts';
-import { waitForYes, type Yes } from './preflight.ts';
+import { type Answer, waitForYes } from './preflight.ts';
 import type { Run } from './run.ts';
 import type { Server } from './server.ts';
 
@@ -50,7 +50,7 @@ export async function requireStatus({ api }: Run, member: string, expected: stri
 }
 
 /** Waits for a yes, and adds the conditions that need the instances of all projects. */
-export function waitUntilSafe(run: Run, member: string, limitMs: number): Promise<Yes> {
+export function waitUntilSafe(run: Run, member: string, limitMs: number): Promise<Answer> {
   let printed = '';
   return retry(run.host, limitMs, async (leftMs) => {
     // While one runs that rackwatch cannot see, each question would make it read all systems.
@@ -91,7 +91,7 @@ async function hasAnyAddress({ api }: Run, instance: Instance, wanted: readonly 
 }
 
 /** The second yes would never come. */
-async function refuseOwnRackwatch(run: Run, { identity, member, stops }: Yes, instances: readonly Instance[]) {
+async function refuseOwnRackwatch(run: Run, { identity, member, stops }: Answer, instances: readonly Instance[]) {
   const { api, host, options } = run;
   const [option, url] = options.source;
   if (option === '--config') return;

@@ -3,7 +3,7 @@ import { setNoout } from './ceph.ts';
 import { changeMember, listRunningOn, nameOf, readEvacuation, readSettledStatus } from './cluster.ts';
 import { checkServer, requireStatus, waitUntilSafe } from './guards.ts';
 import { requireRunning, reviewInstances, startStopped } from './instances.ts';
-import { printYes, waitForRecovery, waitForYes, type Yes } from './preflight.ts';
+import { type Answer, printYes, waitForRecovery, waitForYes } from './preflight.ts';
 import { hasRestarted, readSighting, waitForRestart } from './restart.ts';
 import type { Run } from './run.ts';
 import { openServer, type Server } from './server.ts';
@@ -32,7 +32,7 @@ async function review(run: Run, progress: Progress): Promise<Progress> {
   return reviewed;
 }
 
-async function requireYes(run: Run, member: string): Promise<Yes> {
+async function requireYes(run: Run, member: string): Promise<Answer> {
   const limitMs = Math.min(run.options.waitMs, requireTime(run, member));
   const yes = await waitUntilSafe(run, member, limitMs).catch(failWith(`${member} cannot be rebooted`));
   requireTime(run, member);

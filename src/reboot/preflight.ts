@@ -35,8 +35,7 @@ const answerSchema = z.object({
   }),
 });
 
-type Answer = z.infer<typeof answerSchema>;
-export type Yes = Answer;
+export type Answer = z.infer<typeof answerSchema>;
 
 /** The last attempt of `preflight` can begin just before its `--wait` is over, and take five minutes. */
 const LAST_ATTEMPT_MS = 330_000;
@@ -126,7 +125,7 @@ interface Question {
   readonly expected?: readonly string[];
 }
 
-export const waitForYes = (run: Run, question: Question): Promise<Yes> =>
+export const waitForYes = (run: Run, question: Question): Promise<Answer> =>
   waitFor(run, question, ({ answer }) => answer === 'yes');
 
 /** An instance that would prevent the next evacuation, such as a new ephemeral one, is no fault. */
@@ -158,7 +157,7 @@ async function waitFor(run: Run, { expected = [], limitMs, member }: Question, a
 
 const MAX_NOTES = 20;
 
-export function printYes(run: Run, yes: Yes): void {
+export function printYes(run: Run, yes: Answer): void {
   const [{ output }, { conditions, member, moves, stops }] = [run, yes];
   output.info(
     `${member}: yes. Instances that move: ${moves.length}; that stop until it is back: ${stops.join(', ') || 'none'}`,
