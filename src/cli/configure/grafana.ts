@@ -70,6 +70,9 @@ function findEditedDashboards(location: ChecksumLocation): ReadonlyMap<string, s
   return paths;
 }
 
+export const listShippedUids = (): readonly string[] =>
+  listShipped('dashboards', '.json').map((name) => (JSON.parse(readShipped(`dashboards/${name}`)) as Dashboard).uid);
+
 export const isDashboard = (path: string): boolean => /^dashboards\/[\w-]+\.json$/.test(path);
 
 /** A provider of the dashboards in a folder, for a Grafana that also serves others. */

@@ -6,7 +6,7 @@ import { sudo, suggestCommand } from '../suggest-command.ts';
 import { ADDITIONS_FILE, ADDITIONS_FOLDER } from './additions.ts';
 import { runsRackwatch } from './compose.ts';
 import { installCommand, restartCommand } from './debian.ts';
-import { grafanaAdditions } from './grafana.ts';
+import { grafanaAdditions, listShippedUids } from './grafana.ts';
 import { listMounts } from './mounts.ts';
 import { PASSWORD_COPY, prometheusAdditions } from './prometheus.ts';
 import { readProxy, usesProxyLogin } from './proxy.ts';
@@ -60,7 +60,7 @@ const DASHBOARDS_FOLDER = '/var/lib/grafana/rackwatch';
 
 /** An earlier copy may have files that are no longer written. They are found by a line, which spares the operator's own. */
 const removeCopies = (folder: string, names: string, line: string): string =>
-  `  ${sudo}grep -rlsZ --include=${shellWord(names)} ${shellWord(line)} ${folder} | ${sudo}xargs -0r rm`;
+  `  ${sudo}grep -rlsZE --include=${shellWord(names)} ${shellWord(line)} ${folder} | ${sudo}xargs -0r rm`;
 
 const describeProxyLogin = ({ notify, proxy }: Config): readonly string[] =>
   usesProxyLogin(listReceivers(notify), readProxy(proxy))
@@ -101,7 +101,11 @@ export function describeAdditions(file: string, config: Config, outcomes: Outcom
     '',
     'Grafana: copy the dashboards in place of any earlier copy, save these lines as /etc/grafana/provisioning/dashboards/rackwatch.yml, and restart it.',
     'The dashboards use your default data source, and have a menu for the others.',
-    removeCopies(DASHBOARDS_FOLDER, '*.json', '^  "uid": "rackwatch-'),
+    removeCopies(
+      DASHBOARDS_FOLDER,
+      '*.json',
+      `^  "uid": "rackwatch-(${listShippedUids().join('|').replaceAll('rackwatch-', '')})"`,
+    ),
     install(`-m 644 -t ${DASHBOARDS_FOLDER}`, 'dashboards', '*.json'),
     '',
     ...yamlBlock(grafanaAdditions(DASHBOARDS_FOLDER)),

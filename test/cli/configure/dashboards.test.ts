@@ -121,7 +121,7 @@ test("the commands for an existing Grafana remove old copies, and keep the opera
   writeFileSync(`${copy}/server.json`, read('dashboards/servers.json'));
   writeFileSync(
     `${copy}/mine.json`,
-    read('dashboards/servers.json').replace('"uid": "rackwatch-server"', '"uid": "mine"'),
+    read('dashboards/servers.json').replace('"uid": "rackwatch-server"', '"uid": "rackwatch-server-mine"'),
   );
   runCopyCommands((await configure()).stdout, '/var/lib/grafana/rackwatch', copy);
   expect(listDashboards(copy).toSorted()).toEqual([...list(), 'mine.json'].toSorted());
