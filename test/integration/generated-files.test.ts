@@ -26,7 +26,7 @@ const handWritten = [
 ];
 
 /** Tests and `npm run released` write these folders. */
-const RECORDED = /^test\/(.+\/golden|released\/[0-9a-f]{7})\//;
+const RECORDED = /^test\/(.+\/golden|released\/([0-9a-f]{7}|interface))\//;
 
 test('.gitattributes marks the files that the generators write, and no others', async () => {
   expect(generators).toContain('rules');

@@ -86,13 +86,9 @@ const sourceOf: Readonly<Record<string, string>> = {
     gateways: 'ovn',
     ovn_nb_quorum: 'ovn',
     ovn_sb_quorum: 'ovn',
-    server: 'ovn',
     network: 'ovn',
   },
 };
-
-/** The same for absences that need a coincidence, such as a router with the name of an instance. */
-const sourceOfRare: Readonly<Record<string, string>> = { target: 'frr', member: 'frr', device: 'lxd', backend: 'ovn' };
 
 const speakingSources = fc.subarray(['lxd', 'ceph', 'ovn', 'frr', 'bmc']);
 
@@ -110,8 +106,7 @@ function seriesOf(observed: ObservedCluster, speaking: readonly string[]) {
 test('a silent source has no samples, whatever other sources report', async () => {
   await fc.assert(
     fc.property(rackFacts, speakingSources, ({ observed }, speaking) => {
-      for (const { series, word } of seriesOf(observed, speaking))
-        expect(speaking, series).toContain(sourceOf[word] ?? sourceOfRare[word]);
+      for (const { series, word } of seriesOf(observed, speaking)) expect(speaking, series).toContain(sourceOf[word]);
     }),
     runs,
   );
