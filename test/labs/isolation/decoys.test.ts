@@ -45,7 +45,7 @@ describeLab('isolation', () => {
     'npx vitest run --config test/vitest.config.ts --project labs labs/lxd/token',
     'node tools/bench/run.mjs fleet',
     'node tools/soak.ts',
-    'node tools/pictures/main.ts',
+    'node --import ./tools/preview/compile-jsx.ts tools/pictures/main.ts',
   ])('%s refuses to start', async (command) => {
     const output = await amongDecoys('env', '-u', 'GITHUB_ACTIONS', ...command.split(' '));
     expect(output).toMatch(/only runs in isolation.*\nstatus 1\nreached: \[\]/s);
