@@ -15,10 +15,7 @@ const importsIn = (file: string, pattern: RegExp): string[] =>
   [...read(file).matchAll(pattern)].map(([, path = '']) => normalize(join(dirname(file), path)));
 /** Imports of each file, including types, because files that import each other's types are hard to understand. */
 const imports = new Map(
-  sources.map((file) => [
-    file,
-    importsIn(file, /^(?:(?:import|export|\})[^'\n]*?from|import) '(\.[^']+)';$/gm),
-  ]),
+  sources.map((file) => [file, importsIn(file, /^(?:(?:import|export|\})[^'\n]*?from|import) '(\.[^']+)';$/gm)]),
 );
 const dynamic = new Map(sources.map((file) => [file, importsIn(file, /\bimport\('(\.[^']+)'\)/g)]));
 

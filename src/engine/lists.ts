@@ -1,6 +1,6 @@
-export function sumOf<T>(items: Iterable<T>, valueOf: (item: T) => number): number {
+export function sumOf<T>(items: Iterable<T>, measure: (item: T) => number): number {
   let total = 0;
-  for (const item of items) total += valueOf(item);
+  for (const item of items) total += measure(item);
   return total;
 }
 

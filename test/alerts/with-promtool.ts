@@ -31,7 +31,7 @@ export function testPrometheusFiles(lab: AlertLab): void {
 
   test('Prometheus accepts its configuration with all rules', async () => {
     expect(await promtool('check', 'config', `${alertsFolder}prometheus.yml`)).toContain(
-      `${ruleFiles.length - 2} rule files found`,
+      `${ruleFiles.length - 1} rule files found`,
     );
   });
 
