@@ -221,7 +221,7 @@ describeLab(['ceph', 'promtool'], () => {
     const rackwatch = await startRackwatch({ sources: { ceph: { managers, conf: cephConf } } });
     const page = await rackwatch.scrape();
     expect(page.value('rackwatch_target_up', { source: 'ceph', target: 'cluster' })).toBe(1);
-    expect(page.family('ceph_health_status')).toEqual([]);
+    expect(page.value('ceph_health_status')).toBeUndefined();
     expect(page.value('rackwatch_ceph_mons_reachable')).toBe(3);
     expect(page.labelValues('rackwatch_ceph_osd_up', 'osd')).toEqual(['0', '1', '2', '3']);
     await rackwatch.stop();
