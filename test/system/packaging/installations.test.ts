@@ -51,7 +51,7 @@ describeLab('debian package', () => {
     const observe = async () => {
       await expectPages();
       return {
-        version: /^rackwatch_build_info.*version="(.+?)"/m.exec(await get('/metrics'))?.[1],
+        version: /^rackwatch_build_info.*\bversion="(.+?)"/m.exec(await get('/metrics'))?.[1],
         since: await until(async () => startOfFault.exec(await get('/metrics'))?.[1], { what: 'the fault' }),
         files: await inside('find /etc/rackwatch /etc/default/rackwatch -type f | sort | xargs sha256sum'),
         unreadable: await inside('find /var/lib/rackwatch -name "*.unreadable-*"'),
