@@ -101,6 +101,8 @@ describeLab('debian package', () => {
       cluster,
       (call) => call.includes('"action":"restore"') && ++restores === 1,
     );
+    // The fake programs need a Node in the PATH.
+    await inside('ln -s /usr/lib/rackwatch/node /usr/local/bin/node');
     const unit = '/etc/systemd/system/rackwatch-reboot';
     onTestFinished(
       async () =>
