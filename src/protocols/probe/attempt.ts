@@ -161,7 +161,7 @@ class Connection {
         this.result.status = Number(response.statusCode);
         return { step: 'status', reason: `still redirects after ${MAX_REDIRECTS} steps, as in a loop` };
       }
-      question = await this.#wait(visit.next(response, url, target));
+      question = visit.next(response, url, target);
       this.#disconnect();
       this.#begin('connect');
     }

@@ -1,4 +1,5 @@
 import type { IncomingMessage } from 'node:http';
+import { createRequire } from 'node:module';
 import type { CookieJar } from 'tough-cookie';
 import type { HttpQuestion } from './http.ts';
 
@@ -29,13 +30,13 @@ export class Visit {
   }
 
   /** The request to `url` that follows a redirect from `from`. */
-  async next(redirect: IncomingMessage, from: URL, url: URL): Promise<HttpQuestion> {
+  next(redirect: IncomingMessage, from: URL, url: URL): HttpQuestion {
     for (const line of redirect.headers['set-cookie']?.filter(isSendable) ?? []) {
-      this.#jar ??= await createJar();
-      await this.#jar.setCookie(line, from, { ignoreError: true });
+      this.#jar ??= createJar();
+      this.#jar.setCookieSync(line, from, { ignoreError: true });
     }
     const headers = mayGetSecrets(this.#first.url, url) ? { ...this.#first.headers } : {};
-    const cookies = [await this.#jar?.getCookieString(url.href), headers['cookie']].filter(Boolean);
+    const cookies = [this.#jar?.getCookieStringSync(url.href), headers['cookie']].filter(Boolean);
     if (cookies.length > 0) headers['cookie'] = cookies.join('; ');
     return { ...this.#first, url, headers };
   }
@@ -49,7 +50,7 @@ const mayGetSecrets = (configured: URL, target: URL): boolean =>
 const isSendable = (line: string): boolean => !/[^\t -~\x80-\xff]/.test(line);
 
 /** The library needs 7 MB of memory, and most probes never get a cookie in a redirect. */
-async function createJar(): Promise<CookieJar> {
-  const { CookieJar } = await import('tough-cookie');
+function createJar(): CookieJar {
+  const { CookieJar }: typeof import('tough-cookie') = createRequire(import.meta.url)('tough-cookie');
   return new CookieJar(undefined, { allowSecureOnLocal: false });
 }

@@ -61,7 +61,8 @@ test('serve loads its code at the start, because an upgrade replaces the files',
         .match(/(?<=\bimport\(\s*")[^"]+/g) ?? [],
   );
   // These need much memory, and few installations use them. Unlike the parts of the bundle, they keep their file names.
-  expect(later.toSorted()).toEqual(['ssh2', 'tough-cookie']);
+  expect(later).toEqual(['ssh2']);
+  expect(loaded).not.toContain('/node_modules/tough-cookie/');
 });
 
 test.each([
