@@ -32,7 +32,22 @@ const definitions = {
       'It also looks for node_exporter, Ceph, OVN, FRR and BMCs. If you give it a trust token, it creates its own client key. It asks where to send notifications. It also asks for your websites, the Ceph key and the BMC login, and tests them. If the file already exists, init connects with the credentials in it, adds anything new, and offers to update outdated addresses, member names and BGP roles. If you installed the service from the Debian package or the tarball and run init as root, it writes to /etc/rackwatch, unless the working directory contains a rackwatch.yaml. In a terminal, it then offers to start the services. With --yes or piped input, it starts them only if you add --start.',
     failureCondition:
       'the server cannot be read, the file cannot be written, or a service start or test notification that you asked for fails',
-    optionNames: ['config', 'token', 'endpoint', 'certificate', 'key', 'bmc', 'site', 'internet', 'yes', 'start'],
+    optionNames: [
+      'config',
+      'token',
+      'endpoint',
+      'certificate',
+      'key',
+      'fingerprint',
+      'router',
+      'copy-ovn-key',
+      'bmc',
+      'site',
+      'internet',
+      'yes',
+      'start',
+      'join-socket-group',
+    ],
   },
   configure: {
     help: 'apply the configuration to rackwatch, Prometheus and Alertmanager',

@@ -17,7 +17,7 @@ import { askForCephKey } from './init/ask-ceph-key.ts';
 import { offerInternetProbes, parseInternetUrls } from './init/ask-internet.ts';
 import { askForReceivers, offerWeeklyReport } from './init/ask-notify.ts';
 import { offerProxy } from './init/ask-proxy.ts';
-import { offerRouters } from './init/ask-routers.ts';
+import { offerRouters, parseRouters } from './init/ask-routers.ts';
 import { askForSites, trySites } from './init/ask-sites.ts';
 import { logInToBmcs } from './init/bmc-logins.ts';
 import { ConfigFile } from './init/config-file.ts';
@@ -66,6 +66,7 @@ export async function setUp(options: CliOptions, prompt: Prompt, lookups: Lookup
   const file = options.config ?? configOfInit();
   const isRequested = options.start === true;
   const obstacle = isRequested && findServiceObstacle(file, host);
+  if (options['join-socket-group'] && !isRequested) throw new Error('--join-socket-group needs --start');
   if (obstacle) throw new Error(`cannot use --start, so nothing was changed: ${obstacle}`);
   if (options.config === undefined) mentionService();
   const { config, endpoint, isPortNew } = await createConfig(file, options, prompt, lookups);
@@ -82,9 +83,9 @@ export async function setUp(options: CliOptions, prompt: Prompt, lookups: Lookup
   };
   return endWith(end, async () => {
     const hasOwnAlerts = finishFolder(file, config);
-    return (await offerStart({ file, config, endpoint, isRequested, isSetUp, hasOwnAlerts, onRunning }, prompt, host))
-      ? 0
-      : 1;
+    const joinsSocketGroup = options['join-socket-group'] === true;
+    const setup = { file, config, endpoint, isRequested, joinsSocketGroup, isSetUp, hasOwnAlerts, onRunning };
+    return (await offerStart(setup, prompt, host)) ? 0 : 1;
   });
 }
 
@@ -96,15 +97,13 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
   if (folder === SERVICE_FOLDER) process.umask(0o022);
   const saved = new ConfigFile(file);
   const before = existsSync(file) ? saved.load() : undefined;
-  const bmcAddresses = options.bmc === undefined ? [] : expandAddressRange(options.bmc);
-  const givenSites = options.site && parseSites(options.site);
-  const givenUrls = options.internet && parseInternetUrls(options.internet);
+  const given = parseGiven(options);
   const access = await chooseAccess(options, prompt, folder, before, lookups);
-  const firstSearch = { access, bmcAddresses, folder, lookups, old: sourcesIn(before) };
+  const firstSearch = { access, bmcAddresses: given.bmcAddresses, folder, lookups, old: sourcesIn(before) };
   let discovery = await preferAuthority(await discover(firstSearch));
   const old = before && (await offerUpdates(saved, discovery, firstSearch, prompt));
   const search = { ...firstSearch, old: sourcesIn(old) };
-  discovery = await offerNewLayers(discovery, prompt, folder, old);
+  discovery = await offerNewLayers(withoutLayers(discovery, old?.not_monitored ?? []), search, prompt, given);
   const needsStateFile = !old || (access.isNew && old.expectations.state_file === undefined);
   const answered = {
     ...(await askForNotifications(prompt, lookups, folder, old)),
@@ -114,10 +113,13 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
   // Newer questions come later, so that the answers of existing scripts keep their meaning.
   const wantsProbes = !old?.sources['probes'] && (await offerProbes(prompt));
   const settings = await withWeeklyReport(answered, prompt, folder, old);
-  discovery = await askForLogins({ ...discovery, wantsProbes }, search, prompt);
+  discovery = await askForLogins({ ...discovery, wantsProbes }, search, prompt, given);
   const vswitches = await offerVswitches(discovery, search, prompt);
-  discovery = await askForServices(discovery, search, prompt, givenSites);
-  const newInternetProbes = await offerInternetProbes(discovery, prompt, { givenUrls, old: search.old.probes });
+  discovery = await askForServices(discovery, search, prompt, given.sites);
+  const newInternetProbes = await offerInternetProbes(discovery, prompt, {
+    givenUrls: given.urls,
+    old: search.old.probes,
+  });
   discovery = copyKeys({ ...discovery, newInternetProbes }, folder);
   const proxy = await offerProxy(prompt, { folder, old, added: settings.notify, env: process.env });
   const result = writeConfig(saved, discovery, { ...settings, ...(proxy && { proxy }) }, [
@@ -135,10 +137,25 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
   return { config, endpoint: access.endpoint, isPortNew: settings.listen !== undefined };
 }
 
-async function offerNewLayers(found: Discovery, prompt: Prompt, folder: string, old?: Config): Promise<Discovery> {
-  let discovery = withoutLayers(found, old?.not_monitored ?? []);
-  if (!old?.sources['ovn']) discovery = await offerOvnKeys(discovery, prompt, folder);
-  return old?.sources['frr'] ? discovery : { ...discovery, newRouters: await offerRouters(discovery, prompt) };
+/** The answers on the command line. They are checked before the token is spent. */
+const parseGiven = (options: CliOptions) => ({
+  bmcAddresses: options.bmc === undefined ? [] : expandAddressRange(options.bmc),
+  sites: options.site && parseSites(options.site),
+  urls: options.internet && parseInternetUrls(options.internet),
+  routers: options.router && parseRouters(options.router),
+  copiesOvnKey: options['copy-ovn-key'] === true,
+});
+
+type Given = ReturnType<typeof parseGiven>;
+
+async function offerNewLayers(
+  found: Discovery,
+  { folder, old }: Search,
+  prompt: Prompt,
+  given: Given,
+): Promise<Discovery> {
+  const discovery = old.ovn ? found : await offerOvnKeys(found, prompt, folder, given.copiesOvnKey);
+  return old.frr ? discovery : { ...discovery, newRouters: await offerRouters(discovery, prompt, given.routers) };
 }
 
 async function askForNotifications(
@@ -174,9 +191,9 @@ async function withWeeklyReport(settings: Settings, prompt: Prompt, folder: stri
   };
 }
 
-async function askForLogins(discovery: Discovery, search: Search, prompt: Prompt): Promise<Discovery> {
+async function askForLogins(discovery: Discovery, search: Search, prompt: Prompt, given: Given): Promise<Discovery> {
   const { folder, old } = search;
-  const newRouters = old.frr ? await offerRouters(discovery, prompt, old.frr) : discovery.newRouters;
+  const newRouters = old.frr ? await offerRouters(discovery, prompt, given.routers, old.frr) : discovery.newRouters;
   const cephKeyring = await askForCephKey(discovery, prompt, folder, old.ceph);
   const newBmcs = await logInToBmcs(await findNewBmcs(discovery, search, prompt, old.bmc), prompt, folder, old.bmc);
   return { ...discovery, cephKeyring, newBmcs, newRouters };

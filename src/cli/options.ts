@@ -20,6 +20,16 @@ export const options = {
   endpoint: { value: 'URL', help: 'LXD or Incus server: https://HOST:PORT or unix:///PATH' },
   certificate: { value: 'FILE', help: 'client certificate that the server trusts' },
   key: { value: 'FILE', help: 'private key for the client certificate' },
+  fingerprint: { value: 'SHA256', help: "with --certificate: the server's certificate_fingerprint from `lxc info`" },
+  router: {
+    multiple: true,
+    value: 'INSTANCE',
+    help: 'monitor FRR by running vtysh in this instance, NAME or PROJECT/NAME; can be repeated',
+  },
+  'copy-ovn-key': { help: "copy the server's OVN client key, which can also write to OVN" },
+  'join-socket-group': {
+    help: "with --start: add the service to the Unix socket's group, which is equivalent to root",
+  },
   bmc: {
     value: 'RANGE',
     help: 'where to search for BMCs: 192.0.2.11-13, 192.0.2.0/27, 2001:db8::11-13 or host names',
@@ -39,7 +49,7 @@ export const options = {
     choices: ['compose', 'debian', 'existing'],
     help: 'only write the files for Docker Compose, the Debian packages, or programs that you already run',
   },
-  yes: { help: 'use the default answers, and answer yes to confirmations' },
+  yes: { help: 'take the default answer to each question; those that default to no have their own options' },
   start: {
     help: "start rackwatch, configure and start Debian's Prometheus and Alertmanager, and send a test notification",
   },

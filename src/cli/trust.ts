@@ -70,7 +70,7 @@ async function confirmChange({ certificate, endpoint, fingerprint }: Handshake, 
     `  issuer              ${certificate.issuer?.replaceAll('\n', ', ') ?? 'none'}`,
     `  valid               ${certificate.validFrom} to ${certificate.validTo}`,
   );
-  if (!(await prompt.offer('Compare it with "lxc info" or "incus info" on a member. Trust it?', '')))
+  if (!(await prompt.offer('Compare it with "lxc info" or "incus info" on a member. Trust it?')))
     throw new Error('the new certificate was not confirmed, and stays refused');
 }
 
@@ -78,7 +78,7 @@ async function offerAuthority(present: Handshake, prompt: Prompt): Promise<Autho
   const authority = await findAuthority(present);
   if (authority) {
     const question = `Verify the cluster by ${describeAuthority(authority)} instead of a pin, so that renewals need nothing?`;
-    return (await prompt.offer(question, '')) ? authority : undefined;
+    return (await prompt.offer(question)) ? authority : undefined;
   }
   if (present.certificate.issuer !== present.certificate.subject)
     print('No CA of this host verifies it. To follow renewals, replace the pin with ca_file and server_name.');

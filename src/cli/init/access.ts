@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
 import { describeError } from '../../engine/errors.ts';
 import { findLocalSocket } from '../../protocols/lxd/sockets.ts';
+import { normalizeFingerprint } from '../../protocols/tls/fingerprint.ts';
 import { shakeHands } from '../../protocols/tls/handshake.ts';
 import { readIdentity } from '../../protocols/tls/identity.ts';
 import { SERVICE_FOLDER } from '../default-config.ts';
@@ -74,8 +75,9 @@ async function findExistingAccess(
   return isPiped && known.endpoints.includes(url) ? undefined : reachAt(url, known, lookups);
 }
 
-async function tokenOf({ certificate, key, token = '' }: CliOptions, prompt: Prompt): Promise<string> {
+async function tokenOf({ certificate, fingerprint, key, token = '' }: CliOptions, prompt: Prompt): Promise<string> {
   if (certificate ?? key) throw new Error('--token creates a key: omit --certificate and --key');
+  if (fingerprint !== undefined) throw new Error('the token contains the fingerprint: omit --fingerprint');
   return token === '-' ? readToken(prompt) : token;
 }
 
@@ -123,10 +125,18 @@ async function accessByCertificate(endpoint: string, options: CliOptions, prompt
   const { fingerprint } = await shakeHands(endpoint).catch((error: unknown) => {
     throw new Error(`${describeError(error)}. ${listenHint}`);
   });
-  const question = `The certificate of ${endpoint} has the SHA-256 fingerprint\n  ${fingerprint}\nCompare it with "lxc info" or "incus info" on a member. Is it correct?`;
-  if (!(await prompt.confirm(question, 'Accepted without a check (--yes).')))
-    throw new Error(`the certificate of ${endpoint} was not confirmed`);
+  await verifyFingerprint(endpoint, fingerprint, options.fingerprint, prompt);
   return { endpoint, certificate, keyFile, fingerprint };
+}
+
+async function verifyFingerprint(endpoint: string, actual: string, given: string | undefined, prompt: Prompt) {
+  if (given !== undefined) {
+    if (normalizeFingerprint(given.trim()) === actual) return;
+    throw new Error(`the certificate of ${endpoint} does not match --fingerprint. Its fingerprint is ${actual}`);
+  }
+  const question = `The certificate of ${endpoint} has the SHA-256 fingerprint\n  ${actual}\nCompare it with "lxc info" or "incus info" on a member. Is it correct?`;
+  if (!(await prompt.confirm(question, '--fingerprint with the value from that command')))
+    throw new Error(`the certificate of ${endpoint} was not confirmed`);
 }
 
 /** Adds the scheme https and port 8443 if they are missing. */

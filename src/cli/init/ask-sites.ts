@@ -118,7 +118,7 @@ async function confirmGuess({ guesses: [guess, other], route }: SiteTrial, promp
   // After a wrong guess, the probe would pass while the real site is down, so --yes doesn't answer this.
   if (!guess || other || prompt.acceptsDefaults) return undefined;
   const question = `${route.url.host} ${route.result.failure?.reason}. ${ownersOf(guess)} at ${placeOf(guess)} responds, but it does so for any host name. Does it serve this site?`;
-  return (await prompt.offer(printable(question), '')) ? guess : undefined;
+  return (await prompt.offer(printable(question))) ? guess : undefined;
 }
 
 const MAX_GUESSES = 3;

@@ -82,11 +82,16 @@ export async function preferAuthority(discovery: Discovery): Promise<Discovery> 
 }
 
 /** Takes the keys for OVN from the configuration of the server. They allow changes, so the user is asked first. */
-export async function offerOvnKeys(discovery: Discovery, prompt: Prompt, folder: string): Promise<Discovery> {
+export async function offerOvnKeys(
+  discovery: Discovery,
+  prompt: Prompt,
+  folder: string,
+  isRequested: boolean,
+): Promise<Discovery> {
   const { lxd, ovn } = discovery;
   if (!lxd.ovnKeys || !needsKeys(ovn)) return discovery;
   const question = `Copy the OVN client key from the ${serverTitles[lxd.server]} configuration? It also gives write access to OVN.`;
-  if (!(await prompt.offer(question, 'Yes (--yes).'))) return discovery;
+  if (!isRequested && !(await prompt.offer(question, '--copy-ovn-key'))) return discovery;
   return { ...discovery, ovn: { ...ovn, tls: saveOvnKeys(lxd.ovnKeys, folder) } };
 }
 

@@ -13,11 +13,17 @@ export interface Prompt {
   ask(question: string, defaultAnswer: string, option?: string): Promise<string>;
   /** Does not show the answer. Empty if the input has ended. */
   askSecret(question: string): Promise<string>;
-  /** @param notice text that --yes prints in place of the user's answer */
-  confirm(question: string, notice: string): Promise<boolean>;
-  /** Like `confirm`, but the end of the input means no. */
-  offer(question: string, notice: string): Promise<boolean>;
-  /** Like `offer`, but Enter at a terminal means yes. An empty line of a pipe means no, which scripts rely on. */
+  /**
+   * A question whose default is no, and without whose answer the command can't go on.
+   * @param option the command-line option with which a script answers
+   */
+  confirm(question: string, option: string): Promise<boolean>;
+  /** A question whose default is no. That also applies with --yes, and at the end of the input. */
+  offer(question: string, option?: string): Promise<boolean>;
+  /**
+   * A question whose default is yes. An empty line of a pipe means no, which scripts rely on.
+   * @param notice text that --yes prints in place of the user's answer
+   */
   recommend(question: string, notice: string): Promise<boolean>;
   close(): void;
 }
@@ -69,18 +75,20 @@ export function askUser(input: Input, output: NodeJS.WritableStream): Prompt {
   const readRequired = async (question: string, hint: string): Promise<string> => {
     const answer = await read(question);
     if (answer !== undefined) return answer;
-    throw new Error(
-      `end of input without an answer: ${hint}, or use --yes to accept the defaults and confirm everything`,
-    );
+    throw new Error(`end of input without an answer: ${hint}`);
   };
   return {
     isInteractive: input.isTTY === true,
     async ask(question, defaultAnswer, option) {
       const text = `${question} [${defaultAnswer}]: `;
-      return (await (option === undefined ? read(text) : readRequired(text, `use ${option}`))) || defaultAnswer;
+      return (
+        (await (option === undefined
+          ? read(text)
+          : readRequired(text, `use ${option}, or use --yes to accept the defaults`))) || defaultAnswer
+      );
     },
     askSecret: async (question) => (await read(`${question} (not shown): `, true)) ?? '',
-    confirm: async (question) => isYes(await readRequired(`${question} [y/N]: `, 'answer y')),
+    confirm: async (question, option) => isYes(await readRequired(`${question} [y/N]: `, `answer y, or use ${option}`)),
     offer: async (question) => isYes(await read(`${question} [y/N]: `)),
     async recommend(question) {
       const answer = await read(`${question} [${input.isTTY ? 'Y/n' : 'y/N'}]: `);
@@ -90,12 +98,12 @@ export function askUser(input: Input, output: NodeJS.WritableStream): Prompt {
   };
 }
 
-/** For `--yes`: uses the default of each question, and answers yes and prints each confirmation. Secrets have no default. */
+/** For `--yes`: takes the default of each question, and prints the answers to those that are yes or no. Secrets have no default. */
 export function acceptDefaults(input: Input, output: NodeJS.WritableStream): Prompt {
   let user: Prompt | undefined;
-  const confirm = async (question: string, notice: string) => {
-    output.write(`${question} ${notice}\n`);
-    return true;
+  const decline = async (question: string, option?: string) => {
+    output.write(`${question} No.${option === undefined ? '' : ` To say yes, add ${option}`}\n`);
+    return false;
   };
   return {
     isInteractive: false,
@@ -105,9 +113,12 @@ export function acceptDefaults(input: Input, output: NodeJS.WritableStream): Pro
       user ??= askUser(input, output);
       return user.askSecret(question);
     },
-    confirm,
-    offer: confirm,
-    recommend: confirm,
+    confirm: decline,
+    offer: decline,
+    async recommend(question, notice) {
+      output.write(`${question} ${notice}\n`);
+      return true;
+    },
     close: () => user?.close(),
   };
 }

@@ -45,13 +45,18 @@ export function findServiceObstacle(file: string, host: Host): string | undefine
 }
 
 /** @returns whether the user of the service may open the endpoint */
-export async function offerSocketGroup(endpoint: string, prompt: Prompt, host: Host): Promise<boolean> {
+export async function offerSocketGroup(
+  endpoint: string,
+  prompt: Prompt,
+  host: Host,
+  isRequested: boolean,
+): Promise<boolean> {
   const socket = socketOf(endpoint);
   if (socket === undefined) return true;
   const group = await host.run('stat', '-Lc', '%G', socket);
   if ((await host.run('id', '-Gn', 'rackwatch')).split(' ').includes(group)) return true;
   const question = `Add the rackwatch user to the ${group} group, so that it can open the socket? This is equivalent to root access on this host.`;
-  if (group !== 'root' && (await prompt.offer(question, 'Yes (--yes).'))) {
+  if (group !== 'root' && (isRequested || (await prompt.offer(question, '--join-socket-group')))) {
     await host.run('usermod', '-aG', group, 'rackwatch');
     return true;
   }

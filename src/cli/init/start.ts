@@ -14,6 +14,8 @@ interface Setup {
   readonly endpoint: string;
   /** `--start` */
   readonly isRequested: boolean;
+  /** `--join-socket-group` */
+  readonly joinsSocketGroup: boolean;
   /** Whether Debian's Prometheus and Alertmanager were set up from this file. */
   readonly isSetUp: boolean;
   /** Whether the folder has our files for Docker and for an existing Prometheus. */
@@ -32,7 +34,7 @@ export async function offerStart(setup: Setup, prompt: Prompt, host: Host): Prom
     if (!setup.isSetUp) print(...describeLater(setup, monitoring));
     return true;
   }
-  const hasAccess = await attempt(() => offerSocketGroup(endpoint, prompt, host));
+  const hasAccess = await attempt(() => offerSocketGroup(endpoint, prompt, host, setup.joinsSocketGroup));
   const andTest = config.notify.length > 0 ? ', and send a test notification' : '';
   const wantsMonitoring =
     !monitoring.obstacle && (await wants(`Configure and start Prometheus and Alertmanager${andTest}?`));

@@ -11,7 +11,7 @@ import { printable } from '../printable.ts';
 import { suggestCommand } from '../suggest-command.ts';
 import { describeAuthority } from '../trust/authority.ts';
 import { listMembersWithoutBmc } from './ask-bmcs.ts';
-import { listNewRouters } from './ask-routers.ts';
+import { listNewRouters, routerOptions } from './ask-routers.ts';
 import { type ConfiguredSources, sourcesIn } from './configured-sources.ts';
 import { MANAGER_PORT } from './discover-ceph.ts';
 import { NODE_PORT } from './discover-nodes.ts';
@@ -240,10 +240,15 @@ function describeOvn(input: Input): Row {
 
 function describeFrr(input: Input, config: Config): Row {
   const { frr } = input.configured;
-  const unread = listNewRouters(input, frr).map(({ name }) => name);
+  const unread = listNewRouters(input.lxd.routers, frr);
   if (unread.length > 0) {
-    const text = `not monitored in ${enumerate(unread)}, so rackwatch cannot see their BGP sessions and routes, or check them before a reboot`;
-    return { mark: '!', name: 'frr', text, steps: [`To add them, run: ${suggestCommand('init', input.file)}`] };
+    const text = `not monitored in ${enumerate(unread.map(({ name }) => name))}, so rackwatch cannot see their BGP sessions and routes, or check them before a reboot`;
+    return {
+      mark: '!',
+      name: 'frr',
+      text,
+      steps: [`To add them, run: ${suggestCommand(`init ${routerOptions(unread)}`, input.file)}`],
+    };
   }
   if (frr) return { mark: '✓', name: 'frr', text: enumerate(frr.routers.map(({ name }) => name)) };
   if (config.not_monitored.includes('bgp')) return { mark: '–', name: 'frr', text: 'bgp is listed in not_monitored' };
@@ -251,7 +256,9 @@ function describeFrr(input: Input, config: Config): Row {
   const text = 'no readable /etc/frr in any running container';
   const layer = input.layers.find(({ coverage, source }) => source === 'frr' && coverage === 'unread');
   if (!layer) return { mark: '–', name: 'frr', text };
-  const steps = ['If the routers run FRR elsewhere, add them to sources.frr with SSH access.'];
+  const steps = [
+    'If FRR runs in an instance, run init with --router PROJECT/NAME. Otherwise, add the routers to sources.frr with SSH access.',
+  ];
   return { mark: '!', name: 'frr', text: `BGP is used by ${layer.evidence}, but there is ${text}`, steps };
 }
 

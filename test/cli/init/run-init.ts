@@ -14,6 +14,7 @@ import type { CliOptions } from '../../../src/cli/options.ts';
 import { updatePins } from '../../../src/cli/trust.ts';
 import { bracketIPv6 } from '../../../src/engine/brackets.ts';
 import type { Network } from '../../../src/protocols/probe/network.ts';
+import { shakeHands } from '../../../src/protocols/tls/handshake.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 import { hostWithoutSystemd } from './fake-host.ts';
 
@@ -108,12 +109,20 @@ function tryRead(file: string): string | undefined {
   }
 }
 
-/** Runs `init` in this process. Without `answers`, it runs as with --yes. */
+/** What the user of a certificate has looked up for `--fingerprint`. */
+async function findFingerprint({ certificate, endpoint, token }: CliOptions): Promise<string | undefined> {
+  if (token !== undefined || certificate === undefined || !endpoint?.startsWith('https://')) return undefined;
+  return (await shakeHands(endpoint).catch(() => undefined))?.fingerprint;
+}
+
+/** Runs `init` in this process. Without `answers`, it runs as with --yes, and with the server's `--fingerprint`. */
 export async function runInit(options: CliOptions, surroundings: Surroundings = {}, answers?: readonly string[]) {
   const file = options.config ?? temporaryFile('rackwatch.yaml');
   const lookups = surroundings.lookups ?? fakeLookups(surroundings, dirname(file));
   const { host = hostWithoutSystemd, isTerminal } = surroundings;
-  const run = (prompt: Prompt) => setUp({ ...options, config: file }, prompt, lookups, host);
+  const fingerprint = answers ? undefined : await findFingerprint(options);
+  const run = (prompt: Prompt) =>
+    setUp({ ...(fingerprint && { fingerprint }), ...options, config: file }, prompt, lookups, host);
   const { output, result: code } = await converse(answers, run, isTerminal);
   const text = readFileSync(file, 'utf8');
   return { file, folder: dirname(file), text, config: parse(text), output, code };

@@ -43,7 +43,8 @@ describeLab('debian package', () => {
     const { expectPages, get, inside, startCluster } = await boot('systemd13', old, deb);
     const install = (file: string) => inside(`apt install --yes ./${basename(file)}`);
     await install(old);
-    const options = await startCluster('/usr/share/rackwatch');
+    // That release lacks the options from this one on.
+    const [options] = (await startCluster('/usr/share/rackwatch')).split(' --fingerprint ');
     await inside(`rackwatch init --config /etc/rackwatch/rackwatch.yaml ${options}
       sed -i 's|^sources:|&\\n  nginx: { servers: [{ name: dead, url: "http://127.0.0.1:1/" }] }|' /etc/rackwatch/rackwatch.yaml
       echo SITE=own >>/etc/default/rackwatch; rackwatch check; systemctl restart rackwatch`);

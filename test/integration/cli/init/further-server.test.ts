@@ -123,7 +123,7 @@ test('routers get distinct names, all endpoints, and the roles that their data s
   const roles = proposeRoles(facts?.of(frrFacts).map((router) => router.facts) ?? []);
   const text = renderConfig({
     ...found,
-    newRouters: { routers: listNewRouters(found as never, undefined), roles },
+    newRouters: { routers: listNewRouters(routers, undefined), roles },
   } as never);
   expect(text).toContain('  # transit: AS 64500 announces a default route\n  # host: AS 64513 is a private AS\n');
   expect(parse(text).sources.frr).toMatchObject({

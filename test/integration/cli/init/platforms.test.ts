@@ -1,4 +1,4 @@
-import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { createIdentity } from '../../../../src/self-signed.ts';
@@ -10,7 +10,7 @@ import { exporterPage } from '../../../sources/ceph/exporters.ts';
 const { certificate, key } = await createIdentity({ commonName: 'ovn', usage: 'client' });
 
 const initOn = async (platform: Platform, surroundings: Surroundings = {}, config?: string) =>
-  runInit({ endpoint: await startPlatform(platform), ...(config && { config }) }, surroundings);
+  runInit({ endpoint: await startPlatform(platform), 'copy-ovn-key': true, ...(config && { config }) }, surroundings);
 
 const databasesOn = (hosts: readonly string[], scheme: 'ssl' | 'tcp' = 'ssl') =>
   Object.fromEntries(hosts.flatMap((host) => [6641, 6642].map((port) => [`${host}:${port}`, scheme] as const)));
@@ -190,12 +190,16 @@ describe('incus-deploy', () => {
     expect(output).toContain('! linstor used by the storage pool drbd, but rackwatch cannot read Linstor\n');
   });
 
-  test('does not copy the keys without consent', async () => {
-    const { config, output } = await runInit({ endpoint: await startPlatform(incusDeploy) }, {}, ['n']);
-    expect(config.sources.ovn).toBeUndefined();
-    expect(output).toContain('! ovn   used by the network web/lan, but');
-    expect(output).toContain('  incus config get network.ovn.client_key | install -m 640');
-  });
+  test.each([[['n']], [undefined]])(
+    'does not copy the keys without consent, with the answers %j or --yes',
+    async (answers) => {
+      const { config, folder, output } = await runInit({ endpoint: await startPlatform(incusDeploy) }, {}, answers);
+      expect(existsSync(join(folder, 'ovn.key'))).toBe(false);
+      expect(config.sources.ovn).toBeUndefined();
+      expect(output).toContain('! ovn   used by the network web/lan, but');
+      expect(output).toContain('  incus config get network.ovn.client_key | install -m 640');
+    },
+  );
 
   test('takes the databases on the network of the hosts if it cannot reach the listed addresses', async () => {
     const hosts = [1, 2, 3].map((n) => `198.51.100.1${n}`);

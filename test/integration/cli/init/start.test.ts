@@ -136,6 +136,17 @@ test.each([
   expect(host.changes).toEqual(changes);
 });
 
+test.each([
+  [{}, [RESTART]],
+  [{ 'join-socket-group': true }, ['usermod -aG lxd rackwatch', RESTART]],
+])('the group of the socket, with --yes --start and %j', async (options, changes) => {
+  const host = createHost();
+  writeFileSync(join(host.root, 'var/lib/dpkg/status'), '');
+  Object.assign(host.outputs, { stat: 'lxd', id: 'rackwatch' });
+  await initOn(host, { start: true, ...options }, undefined);
+  expect(host.changes).toEqual(changes);
+});
+
 test('loopback, node_exporter and the ports of other users are not reported', () => {
   const host = createHost();
   host.write('proc/net/tcp', listener(9090, 101, '0100007F'));
