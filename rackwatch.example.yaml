@@ -2,7 +2,8 @@
 # HAProxy and one switch. Delete the sources that you do not have, and test the rest with `rackwatch doctor`.
 # Paths are relative to this file. docs/guides/add-sources.md has the setup of each source, src/config/CONFIGURATION.md all other keys.
 
-listen: 10.0.0.20:9947 # on the management network; the web UI has no login without web_config_file
+listen: 10.0.0.20:9947 # on the management network
+web_config_file: rackwatch-web.yml # the login, which `rackwatch configure` creates
 
 links: # addresses for the links in notifications, the web UI and dashboards
   rackwatch: http://10.0.0.20:9947 # serves the runbooks

@@ -15,11 +15,13 @@ export function checkAsService(file: string, host: Host = systemHost) {
 
 function checkServiceConfig(file: string, host: Host) {
   const read = (path: string) => readSystemFile(join(host.root, path));
-  for (const [name, value] of parseVariables(read('etc/default/rackwatch'))) process.env[name] ??= value;
-  const { config, problems, warnings } = checkConfigFiles(file);
+  const variables = parseVariables(read('etc/default/rackwatch'));
+  for (const [name, value] of variables) process.env[name] ??= value;
+  const listen = findListenOption(variables.get('ARGS') ?? '');
+  const { config, problems, warnings } = checkConfigFiles(file, listen);
   const result = { config, problems: [...problems], warnings: [...warnings] };
   if (!new RegExp(`^${SERVICE_USER}:`, 'm').test(read('etc/passwd')) || hasChangedUnit(host)) return result;
-  for (const line of host.asUser(SERVICE_USER, () => listProblems(file))) {
+  for (const line of host.asUser(SERVICE_USER, () => listProblems(file, listen))) {
     if (problems.includes(line)) continue;
     const remedy = `give it the group ${SERVICE_USER} and the mode 0640`;
     // Only Alertmanager needs the secrets of the receivers and the proxy, and it gets copies.
@@ -29,6 +31,10 @@ function checkServiceConfig(file: string, host: Host) {
   }
   return result;
 }
+
+/** The unit passes `ARGS` to `serve`. */
+const findListenOption = (args: string): string | undefined =>
+  [...args.matchAll(/--listen[=\s]+["']?([^\s"']+)/g)].at(-1)?.[1];
 
 /** As `EnvironmentFile` in systemd.exec(5). Unlike in a shell or a .env file, `#` only starts a comment at the start of a line. */
 export function parseVariables(text: string): ReadonlyMap<string, string> {
@@ -49,9 +55,9 @@ const settingsOfAccess =
 export const hasChangedUnit = (host: Host): boolean =>
   listOverrides(host, 'rackwatch').some((file) => settingsOfAccess.test(readSystemFile(file)));
 
-function listProblems(file: string): readonly string[] {
+function listProblems(file: string, listen: string | undefined): readonly string[] {
   try {
-    return checkConfigFiles(file).problems;
+    return checkConfigFiles(file, listen).problems;
   } catch (error) {
     return [describeError(error)];
   }

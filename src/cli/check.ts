@@ -5,7 +5,6 @@ import { checkAsService } from './check-as-service.ts';
 import { listVersionNeeds } from './configure/integrations.ts';
 import { listReceivers } from './configure/receivers.ts';
 import { findMissingAddress } from './listen-address.ts';
-import { describeOpenPort } from './open-port.ts';
 import type { CliOptions } from './options.ts';
 
 /** Validates a configuration, and the files and environment variables that it refers to. Uses no network. */
@@ -24,10 +23,6 @@ export async function check({ config: file = '', strict = false }: CliOptions): 
   const notes = listDisabledFeatures(config, sources, insights, alerts).map(
     ({ alerts, name, source }) => `${source}: ${name} is off; it disables ${alerts.join(', ')}`,
   );
-  process.stdout.write(
-    [...describeOpenPort(config), ...listVersionNeeds(listReceivers(config.notify)), ...notes, `${file}: OK\n`].join(
-      '\n',
-    ),
-  );
+  process.stdout.write([...listVersionNeeds(listReceivers(config.notify)), ...notes, `${file}: OK\n`].join('\n'));
   return 0;
 }

@@ -5,6 +5,7 @@ import { apply } from './configure/apply.ts';
 import { restartCommand } from './configure/debian.ts';
 import { describeAdditions, describeWaysToStart } from './configure/instructions.ts';
 import { hasConflict, setups, writeSetup } from './configure/setups.ts';
+import { createMissingWebConfig } from './create-logins.ts';
 import { systemHost } from './host.ts';
 import type { CliOptions } from './options.ts';
 import { print } from './print.ts';
@@ -15,6 +16,7 @@ export async function configure({ config: file = '', for: name }: CliOptions): P
   const setup = setups.find((known) => known === name);
   if (!setup) throw new Error(`--for ${name}: not one of ${setups.join(', ')}`);
   const config = loadConfig(file, sources, insights);
+  print(...createMissingWebConfig(config));
   const outcomes = writeSetup(setup, file, config, systemHost.root);
   if (setup === 'debian') print('', `Next: ${restartCommand}`);
   else print('', ...(setup === 'existing' ? describeAdditions(file, config, outcomes) : describeWaysToStart(file)));

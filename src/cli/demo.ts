@@ -71,6 +71,7 @@ function configOf(rack: DemoRack, instanceCount: number, stateFile: string) {
     { ...keys, ...(name === 'bmc' && { min_age: '3s' }), ...(isLarge && { timeout: '1m' }) },
   ]);
   const configYaml = stringify({
+    login: 'none',
     read_interval: isLarge ? '30s' : '5s',
     // Scenarios would fill the terminal with warnings about failed reads, which the pages show.
     log: { level: 'error' },

@@ -12,7 +12,6 @@ import { askService } from './doctor/service.ts';
 import { renderReport } from './doctor/text.ts';
 import { shouldUseColour } from './layout.ts';
 import { openApp, pickSourcesAndStateFile } from './open-app.ts';
-import { describeOpenPort } from './open-port.ts';
 import type { CliOptions } from './options.ts';
 
 /** Reads every target once and prints a report. Returns 1 if a read fails, a name matches nothing, or alerts reach nobody. */
@@ -29,7 +28,6 @@ export async function doctor({
   });
   for (const line of problems) process.stderr.write(`${line}\n`);
   for (const line of warnings) process.stderr.write(`${line} (warning)\n`);
-  if (problems.length === 0) for (const line of describeOpenPort(config)) process.stderr.write(`${line}\n`);
   const gaps = await Promise.all([findDeliveryGaps(config), findReportProblems(config)]);
   for (const line of gaps.flat()) process.stderr.write(`${line}\n`);
   const endProgress = showProgress(app, process.stderr);

@@ -23,6 +23,7 @@ import { compareRunningFiles } from './configure/running-files.ts';
 import './libraries.ts';
 import { splitAddress } from './listen-address.ts';
 import { openApp, pickSourcesAndStateFile } from './open-app.ts';
+import { isExposed, refuseOpenPort } from './open-port.ts';
 import type { CliOptions } from './options.ts';
 import { readOnOwnClock } from './own-clock.ts';
 import { writeReloadResult, writeRuntimeFile } from './runtime-files.ts';
@@ -34,7 +35,12 @@ import { ReportSender } from './weekly/sender.ts';
 const DRAIN_MS = 4000;
 
 export async function serve({ config: file = '', listen, source: sourceNames = [] }: CliOptions): Promise<number> {
-  const pick = (config: Config) => pickSourcesAndStateFile(config, sourceNames, file);
+  const givenAddress = listen === undefined ? undefined : parseListen(listen);
+  // A reload is also refused if the next start would be.
+  const pick = (config: Config) => {
+    refuseOpenPort(file, config, givenAddress);
+    return pickSourcesAndStateFile(config, sourceNames, file);
+  };
   const config = pick(loadConfig(file, sources, insights));
   const logDestination = new LogDestination();
   const log = createLogger(config.log.level, logDestination);
@@ -54,8 +60,7 @@ export async function serve({ config: file = '', listen, source: sourceNames = [
     // The files are written for all sources.
     compareFiles: sourceNames.length === 0 ? compareRunningFiles(file) : undefined,
   });
-  const address = listen === undefined ? config.listen : parseListen(listen);
-  const server = await listenOn(app, address, config);
+  const server = await listenOn(app, givenAddress ?? config.listen, config);
   log.info({ url: serverUrl(server) }, 'listening');
   // For the health check.
   writeRuntimeFile('address', serverUrl(server).replace(/^https?:\/\//, ''), log);
@@ -97,7 +102,8 @@ function reloadOnSighup(app: App): void {
 
 /** Starts the HTTP server, and reads Alertmanager and the targets that nobody scrapes until the server closes. */
 export async function listenOn(app: App, address: string, config: Config): Promise<FastifyInstance> {
-  const server = buildServer(app, config.web_config_file ? loadWebConfig(config.web_config_file) : undefined);
+  const web = config.web_config_file ? loadWebConfig(config.web_config_file) : undefined;
+  const server = buildServer(app, web, isExposed(address));
   const closing = new AbortController();
   server.addHook('preClose', async () => closing.abort());
   const { host, port } = splitAddress(address);

@@ -9,7 +9,7 @@ import type { Config } from './schema.ts';
 export interface ReloadOptions {
   /** File that `reload` reads. Without it, a reload fails. */
   readonly configFile?: string;
-  /** Applied to each reloaded configuration. `serve --source` uses it to select its sources and its state file. */
+  /** Applied to each reloaded configuration. `serve` selects its sources and its state file with it. It can throw. */
   readonly pick?: (config: Config) => Config;
   readonly sources: readonly AnySource[];
   readonly insights: readonly AnyInsight[];

@@ -25,7 +25,15 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
   const schema = z.strictObject({
     listen: listenAddress
       .default('127.0.0.1:9947')
-      .describe('Address of the HTTP server. Use `"[::]:9947"`, in quotes, for every address of the host.'),
+      .describe(
+        'Address of the HTTP server. Use `"[::]:9947"`, in quotes, for every address of the host. An address beyond loopback needs a login in `web_config_file`, or `login: none`.',
+      ),
+    login: z
+      .literal('none', { error: 'the only value is none; web_config_file sets up a login' })
+      .optional()
+      .describe(
+        'With `none`, `serve` may listen beyond loopback without a login, so everyone who reaches the port can read the metrics and the web UI. A login in `web_config_file` still applies.',
+      ),
     scrape_timeout: duration()
       .prefault('10s')
       .describe('Timeout of a scrape if the request has no header X-Prometheus-Scrape-Timeout-Seconds.'),
@@ -48,7 +56,7 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
       .array(z.string().regex(/^[A-Za-z0-9_.-]+$/, 'not a host name'))
       .default([])
       .describe(
-        'Allowed host names in requests: `[rackwatch.example.net]`. IP addresses, localhost, names without a dot and the fully qualified name of the machine are always allowed. Without this key, only the web UI, `/config` and reloads check the name, as a protection from DNS rebinding; `/metrics`, `/probe`, `/service-discovery` and health checks accept any name.',
+        'Allowed host names in requests: `[rackwatch.example.net]`. IP addresses, localhost, names without a dot and the fully qualified name of the machine are always allowed. Other names are refused, as a protection from DNS rebinding. Health checks accept any name. Without this key, so do `/metrics`, `/probe` and `/service-discovery` if there is a login or `login: none`.',
       ),
     reload_by_http: z
       .boolean()
@@ -64,7 +72,9 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
       .string()
       .min(1)
       .optional()
-      .describe('TLS and basic authentication of the HTTP server, in the format of the Prometheus exporter toolkit.'),
+      .describe(
+        'TLS and basic authentication of the HTTP server, in the format of the Prometheus exporter toolkit. If the file does not exist, `rackwatch configure` creates it with a login.',
+      ),
     links: z
       .strictObject({
         rackwatch: webUrl()

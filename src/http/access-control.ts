@@ -2,6 +2,7 @@ import { isIP } from 'node:net';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { isMachineName } from './machine-name.ts';
 import { refuseForm } from './refuse-form.ts';
+import { healthRoutes, scrapeRoutes } from './scrape-routes.ts';
 
 /** The referrer policy is not `no-referrer`, because browsers then send `Origin: null` with the forms of the page. */
 const securityHeaders: Readonly<Record<string, string>> = {
@@ -10,26 +11,20 @@ const securityHeaders: Readonly<Record<string, string>> = {
   'content-security-policy': "default-src 'none'; frame-ancestors 'none'",
 };
 
-/**
- * Routes that accept any host name by default, because Prometheus and load balancers may use any. They change nothing;
- * SECURITY.md lists what a malicious web site could read from them.
- */
-const anyHostRoutes: ReadonlySet<string | undefined> = new Set([
-  '/metrics',
-  '/probe',
-  '/service-discovery/:source',
-  '/-/healthy',
-  '/-/ready',
-]);
-
 /** Routes that can start a read of the cluster. */
 const readingRoutes: ReadonlySet<string | undefined> = new Set(['/metrics', '/probe', '/api/preflight', '/-/ready']);
 
-/** Checks `Host` and `Origin` of every request. `getHosts` is a function because a reload can change the list. */
-export function controlAccess(server: FastifyInstance, getHosts: () => readonly string[]): void {
+interface HostPolicy {
+  readonly hosts: readonly string[];
+  /** Whether there is a login, or the configuration says that none is needed. */
+  readonly isLoginSettled: boolean;
+}
+
+/** Checks `Host` and `Origin` of every request. `getPolicy` is a function because a reload can change it. */
+export function controlAccess(server: FastifyInstance, getPolicy: () => HostPolicy): void {
   server.addHook('onRequest', async (request, reply) => {
     reply.headers(securityHeaders);
-    const refusal = findRefusal(request, getHosts());
+    const refusal = findRefusal(request, getPolicy());
     if (!refusal) return;
     const { reason: problem, remedy, status } = refusal;
     if (remedy && request.routeOptions.url === '/accept') await refuseForm(reply, { status, problem, remedy });
@@ -48,14 +43,18 @@ const PROXY_REMEDY =
   'If you pressed a button of rackwatch, your reverse proxy changes the Host header. Make it pass on the original one. ' +
   'In nginx, add "proxy_set_header Host $http_host;". In Apache, add "ProxyPreserveHost On".';
 
-function findRefusal(request: FastifyRequest, hosts: readonly string[]): Refusal | undefined {
+/** Load balancers and Prometheus may use any name. Health checks reveal nothing, and a login stops DNS rebinding. */
+const acceptsAnyHost = (route: string | undefined, { hosts, isLoginSettled }: HostPolicy): boolean =>
+  healthRoutes.has(route) || (isLoginSettled && hosts.length === 0 && scrapeRoutes.has(route));
+
+function findRefusal(request: FastifyRequest, policy: HostPolicy): Refusal | undefined {
+  const { hosts } = policy;
   const { headers, method, raw } = request;
   const hostHeaders = raw.rawHeaders.filter((name, i) => i % 2 === 0 && name.toLowerCase() === 'host');
   if (hostHeaders.length > 1) return { status: 400, reason: 'The request has more than one Host header.' };
   // HTTP/1.0 allows a request without Host; browsers always send one.
   const host = headers.host ?? '';
-  const acceptsAnyHost = hosts.length === 0 && anyHostRoutes.has(request.routeOptions.url);
-  if (host !== '' && !acceptsAnyHost && !isKnownHost(host, hosts))
+  if (host !== '' && !acceptsAnyHost(request.routeOptions.url, policy) && !isKnownHost(host, hosts))
     return { status: 403, reason: describeUnknownHost(host, hosts) };
   const isWrite = method !== 'GET' && method !== 'HEAD' && method !== 'OPTIONS';
   // A person may follow a link, such as that to /metrics on the page of Prometheus.

@@ -10,7 +10,7 @@ import { metricsRoute } from './metrics.ts';
 import { pageRoutes } from './pages.ts';
 import { logRefusals } from './refusal-log.ts';
 import { limitRequests, requestLimits } from './request-limits.ts';
-import type { WebConfig } from './web-config.ts';
+import { hasLogin, type WebConfig } from './web-config.ts';
 import { applyWebConfig } from './web-protection.ts';
 
 function rejectSchema(): never {
@@ -23,15 +23,20 @@ const serverOptions = {
   schemaController: { compilersFactory: { buildValidator: rejectSchema, buildSerializer: rejectSchema } },
 };
 
-export function buildServer(app: App, web?: WebConfig): FastifyInstance {
+/** @param isExposed whether the server will listen beyond loopback */
+export function buildServer(app: App, web?: WebConfig, isExposed = false): FastifyInstance {
   const server = (web?.tls
     ? Fastify({ ...serverOptions, https: web.tls })
     : Fastify(serverOptions)) as unknown as FastifyInstance;
   measureRequests(server, app);
   logRefusals(server, app.log);
-  controlAccess(server, () => app.config.hosts);
+  const isLoginWaived = () => app.config.login === 'none';
+  controlAccess(server, () => ({
+    hosts: app.config.hosts,
+    isLoginSettled: isLoginWaived() || hasLogin(currentWebConfig?.()),
+  }));
   limitRequests(server);
-  const currentWebConfig = web && applyWebConfig(server, web, app.log);
+  const currentWebConfig = web && applyWebConfig(server, web, app.log, () => isExposed && !isLoginWaived());
   metricsRoute(server, app);
   adminRoutes(server, app);
   verdictRoute(server, app);

@@ -5,11 +5,11 @@ import * as z from 'zod';
 import { tryReadText } from '../config/configured-file.ts';
 import { durationText } from '../config/duration.ts';
 import { inspectFiles } from '../config/inspect.ts';
-import { ConfigError, formatProblems, parseConfig, readYaml, validate } from '../config/problems.ts';
+import { ConfigError, formatProblems, readYaml, validate } from '../config/problems.ts';
 import { describeError } from '../engine/errors.ts';
 import { durationMsOf } from '../engine/units.ts';
 import { readText } from '../protocols/text-file.ts';
-import { isTlsEnabled, type TlsConfig, tlsOptions, tlsSchema } from './web-tls.ts';
+import { identifiesClients, isTlsEnabled, type TlsConfig, tlsOptions, tlsSchema } from './web-tls.ts';
 
 /**
  * The web configuration of the Prometheus exporter toolkit, with the same format and behaviour.
@@ -72,9 +72,13 @@ export interface WebConfig {
   readonly stamp: string;
 }
 
+/** Whether clients need a password or a verified certificate. */
+export const hasLogin = (web: WebConfig | undefined): boolean =>
+  web !== undefined && (web.users.size > 0 || (web.tlsConfig !== undefined && identifiesClients(web.tlsConfig)));
+
 /** Paths in the file are relative to its directory, as in the toolkit. @throws ConfigError */
 export function loadWebConfig(file: string): WebConfig {
-  const parsed = parseConfig(webSchema, readWebFile(file), file);
+  const parsed = validate(webSchema, readWebFile(file));
   const tls = parsed.tls_server_config && isTlsEnabled(parsed.tls_server_config) ? parsed.tls_server_config : undefined;
   const files = [file, ...tlsFiles(tls, file)];
   // Take the stamp before the certificates are read, so that a change during the read is detected later.
@@ -93,18 +97,22 @@ export function loadWebConfig(file: string): WebConfig {
   };
 }
 
-function readWebFile(file: string): string {
+/** An empty file would disable all protection, and may be the result of a full disk. */
+function readWebFile(file: string) {
   const { fault, text } = tryReadText(file);
   if (fault !== undefined) throw new ConfigError([`${file} ${fault}`]);
-  return text;
+  const yaml = readYaml(text, file);
+  if (yaml.value === undefined || yaml.value === null)
+    throw new ConfigError([`${file} is empty: restore it, or delete it and run "rackwatch configure" for a new login`]);
+  return yaml;
 }
 
 /** Checks the file with its certificates and keys. @throws ConfigError if the file itself is invalid */
 export function checkWebConfig(file: string, nowMs = Date.now()) {
-  const yaml = readYaml(readWebFile(file), file);
+  const yaml = readWebFile(file);
   validate(webSchema, yaml);
   // Inspect only this section: under basic_auth_users, a user name such as `conf` would be mistaken for a file setting.
-  const { tls_server_config } = (yaml.value ?? {}) as { readonly tls_server_config?: unknown };
+  const { tls_server_config } = yaml.value as { readonly tls_server_config?: unknown };
   const { problems, warnings } = inspectFiles({ tls_server_config }, nowMs, dirname(file));
   // Loading also checks inline certificates and keys, which inspectFiles ignores.
   if (problems.length === 0) loadWebConfig(file);

@@ -1,12 +1,11 @@
-import { statSync } from 'node:fs';
 import type { Server } from 'node:https';
-import type { TLSSocket } from 'node:tls';
+import { TLSSocket } from 'node:tls';
 import type { FastifyInstance, FastifyReply } from 'fastify';
 import type { Logger } from 'pino';
 import { describeError } from '../engine/errors.ts';
 import { type Login, PasswordVerifier } from './passwords.ts';
 import { TokenBucket } from './token-bucket.ts';
-import { loadWebConfig, stampOf, type WebConfig } from './web-config.ts';
+import { hasLogin, loadWebConfig, stampOf, type WebConfig } from './web-config.ts';
 import { isClientAllowed } from './web-tls.ts';
 
 /** How often the files are checked for changes. */
@@ -19,11 +18,13 @@ class WebConfigReader {
   current: WebConfig;
   readonly #onChange: (web: WebConfig) => void;
   readonly #log: WebLog;
+  readonly #needsLogin: () => boolean;
   #checkedAt = performance.now();
   /** File stamp and reason of the last failed reload, so that each failure is logged once. */
   #loggedFailure = '';
 
-  constructor(web: WebConfig, log: WebLog, onChange: (web: WebConfig) => void) {
+  constructor(web: WebConfig, log: WebLog, needsLogin: () => boolean, onChange: (web: WebConfig) => void) {
+    this.#needsLogin = needsLogin;
     this.current = web;
     this.#log = log;
     this.#onChange = onChange;
@@ -37,11 +38,12 @@ class WebConfigReader {
     // A failed reload keeps the old stamp, so each check retries it: the cause may be a file that the stamp omits.
     if (newStamp === stamp) return this.current;
     try {
-      // Reject an empty file: it would disable all protection, and may be the result of a full disk.
-      if (statSync(file).size === 0) throw new Error(`${file} is empty`);
       const reloaded = loadWebConfig(file);
+      const next = keepTls(this.current, reloaded);
+      if (this.#needsLogin() && hasLogin(this.current) && !hasLogin(next))
+        throw new Error(`${file} would remove the login of a port that other hosts can reach, without "login: none"`);
       for (const change of describeChanges(this.current, reloaded)) this.#log.warn({ file }, change);
-      this.current = keepTls(this.current, reloaded);
+      this.current = next;
       this.#onChange(this.current);
     } catch (error) {
       const reason = describeError(error);
@@ -83,16 +85,25 @@ const requiresCertificate = ({ tlsConfig }: WebConfig): boolean =>
 
 /**
  * Applies client certificates, rate limit, headers and basic authentication (RFC 7617) to every route.
+ * @param needsLogin whether an edit of the file must keep a login
  * @returns a function that returns the configuration in force
  */
-export function applyWebConfig(server: FastifyInstance, web: WebConfig, log: WebLog): () => WebConfig {
-  const reader = new WebConfigReader(web, log, (reloaded) => updateTls(server, web, reloaded));
+export function applyWebConfig(
+  server: FastifyInstance,
+  web: WebConfig,
+  log: WebLog,
+  needsLogin: () => boolean,
+): () => WebConfig {
+  const reader = new WebConfigReader(web, log, needsLogin, (reloaded) => updateTls(server, web, reloaded));
   const passwords = new PasswordVerifier();
   const bucket = new TokenBucket();
   server.addHook('onClose', () => passwords.close());
   checkClientCertificates(server, reader);
   server.addHook('onRequest', async (request, reply) => {
-    const { headers, rateLimit, users } = reader.refresh();
+    const { headers, rateLimit, tlsConfig, users } = reader.refresh();
+    // The connection may be older than an edit that has replaced the passwords with client certificates.
+    if (tlsConfig && request.socket instanceof TLSSocket && !isClientAllowed(request.socket, tlsConfig))
+      return refuse(reply.header('connection', 'close'), 403, 'The client certificate is missing or not allowed.');
     if (rateLimit && !bucket.take(rateLimit)) return refuse(reply, 429, 'Too many requests.');
     reply.headers(headers);
     if (users.size === 0) return;

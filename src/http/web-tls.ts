@@ -94,6 +94,10 @@ const verifiesClientCert = (type: AuthType): boolean =>
   type === 'VerifyClientCertIfGiven' || type === 'RequireAndVerifyClientCert';
 const requiresClientCert = (type: AuthType): boolean => type.startsWith('Require');
 
+/** Anyone can make a certificate that is not verified, or get one from the public CAs that apply without a client CA. */
+export const identifiesClients = (tls: TlsConfig): boolean =>
+  tls.client_auth_type === 'RequireAndVerifyClientCert' && (hasClientCa(tls) || tls.client_allowed_sans !== undefined);
+
 /** Converts the settings to Node's server options. @throws if the certificate or key is invalid */
 export function tlsOptions(tls: TlsConfig, readFile: (file: string) => string): ServerOptions {
   const pem = (inline: string | undefined, file: string | undefined) => inline ?? (file && readFile(file));

@@ -157,7 +157,7 @@ test('a warning only fails in strict mode', async () => {
 });
 
 test('a listen address that this machine does not have is a warning', async () => {
-  const file = configFile(`listen: 192.0.2.1:9947\n${oneSource}`);
+  const file = configFile(`listen: 192.0.2.1:9947\nlogin: none\n${oneSource}`);
   const stderr = `${file}: listen: this machine does not have the address 192.0.2.1, so serve will not start (warning)\n`;
   expect(await runCommand('check', '--config', file)).toMatchObject({
     code: 0,

@@ -3,6 +3,7 @@ import { type AddressInfo, connect, type Socket } from 'node:net';
 import { hostname } from 'node:os';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
+import { hashSync } from 'bcryptjs';
 import Fastify, { type FastifyInstance } from 'fastify';
 import pino from 'pino';
 import { describe, expect, onTestFinished, test } from 'vitest';
@@ -10,6 +11,8 @@ import { isKnownHost } from '../../src/http/access-control.ts';
 import { machineNames } from '../../src/http/machine-name.ts';
 import { limitRequests } from '../../src/http/request-limits.ts';
 import { buildServer } from '../../src/http/server.ts';
+import { loadWebConfig, type WebConfig } from '../../src/http/web-config.ts';
+import { configFile } from '../cli/program.ts';
 import { until } from '../support/eventually.ts';
 import { quietDemo } from './demo-stage.ts';
 import { appOf } from './fake-source.ts';
@@ -44,7 +47,7 @@ test.each([
   await app.close();
 });
 
-test('Prometheus and health checks can use any host name unless hosts is configured', async () => {
+test('health checks can use any host name, and Prometheus too if the login is settled and hosts is empty', async () => {
   const routes = [
     '/metrics',
     '/probe?source=fake&target=192.0.2.1',
@@ -52,17 +55,23 @@ test('Prometheus and health checks can use any host name unless hosts is configu
     '/-/healthy',
     '/-/ready',
   ];
-  const ask = async (hosts: readonly string[]) => {
-    const app = appOf({ hosts });
-    const server = buildServer(app);
+  const ask = async (options: Parameters<typeof appOf>[0], web?: WebConfig) => {
+    const app = appOf(options);
+    const server = buildServer(app, web);
+    const headers = { host: 'monitoring.example.net:9947', authorization: `Basic ${btoa('me:secret')}` };
     const statuses = [];
     for (const url of [...routes, '/', '/config', '/api/verdict', '/live', '/nope'])
-      statuses.push((await server.inject({ url, headers: { host: 'monitoring.example.net:9947' } })).statusCode);
+      statuses.push((await server.inject({ url, headers })).statusCode);
     await app.close();
     return statuses;
   };
-  expect(await ask([])).toEqual([200, 200, 200, 200, 200, 403, 403, 403, 403, 403]);
-  expect(await ask(['other.example.net'])).toEqual(Array(10).fill(403));
+  const web = loadWebConfig(configFile(`basic_auth_users: { me: "${hashSync('secret', 4)}" }`));
+  const onlyHealth = [403, 403, 403, 200, 200, 403, 403, 403, 403, 403];
+  const alsoScrapes = [200, 200, 200, 200, 200, 403, 403, 403, 403, 403];
+  expect(await ask({ hosts: [] })).toEqual(onlyHealth);
+  expect(await ask({ hosts: [], login: 'none' })).toEqual(alsoScrapes);
+  expect(await ask({ hosts: [] }, web)).toEqual(alsoScrapes);
+  expect(await ask({ hosts: ['other.example.net'], login: 'none' }, web)).toEqual(onlyHealth);
 });
 
 test('the full name of the machine comes from /etc/hosts or a search domain', () => {

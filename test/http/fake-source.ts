@@ -21,6 +21,7 @@ interface Options {
   readonly demo?: DemoControls;
   readonly scrapeTimeoutMs?: number;
   readonly hosts?: readonly string[];
+  readonly login?: 'none';
   readonly log?: Logger;
 }
 
@@ -92,6 +93,7 @@ export function appOf(options: Options = {}): App {
       read_interval: false,
       only_used_metrics: false,
       hosts: [...(options.hosts ?? ['rackwatch.example.net'])],
+      login: options.login,
       reload_by_http: false,
       accept_by_http: false,
       links: {},

@@ -18,7 +18,7 @@ test('applies an edited file when its certificate appears, and logs the error on
   const server = Fastify({ https: web.tls ?? {} });
   onTestFinished(() => server.close());
   const log = { warn: vi.fn(), error: vi.fn() };
-  applyWebConfig(server as never, web, log);
+  applyWebConfig(server as never, web, log, () => false);
   const readHeader = async () => {
     vi.advanceTimersByTime(2000);
     return (await server.inject('/')).headers['x-frame-options'];

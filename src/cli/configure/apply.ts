@@ -7,6 +7,7 @@ import { insights } from '../../insights/index.ts';
 import { alertingPrograms } from '../../model/watching/delivery.ts';
 import { sources } from '../../sources/index.ts';
 import { checkAsService, hasChangedUnit } from '../check-as-service.ts';
+import { createMissingWebConfig } from '../create-logins.ts';
 import { type Host, hasServiceUnit, isServiceConfig, runsSystemd } from '../host.ts';
 import { print } from '../print.ts';
 import { sudo, suggestCommand } from '../suggest-command.ts';
@@ -24,7 +25,9 @@ export async function apply(file: string, host: Host): Promise<boolean> {
   const isDebian = isConfiguredFrom(file, host);
   if (isDebian && !host.isRoot)
     throw new Error(`the files in /etc/prometheus need root. Run: ${suggestCommand('configure', file, true)}`);
-  const config = isService && host.isRoot ? checkForService(file, host) : loadConfig(file, sources, insights);
+  const config = loadConfig(file, sources, insights);
+  print(...createMissingWebConfig(config));
+  if (isService && host.isRoot) checkForService(file, host);
   const { next, outcomes } = (isDebian ? updateDebian : updateFolder)(file, config, host);
   const hasReloaded = await reloadAll({ isDebian, isService }, host);
   if (next.length > 0) print('', ...next);
@@ -50,11 +53,10 @@ async function reloadAll(
 }
 
 /** A changed unit may supply a file or a variable that is missing here. @throws ConfigError */
-function checkForService(file: string, host: Host): Config {
-  const { config, problems, warnings } = checkAsService(file, host);
+function checkForService(file: string, host: Host): void {
+  const { problems, warnings } = checkAsService(file, host);
   if (problems.length > 0 && !hasChangedUnit(host)) throw new ConfigError([...problems, 'Nothing was changed.']);
   print(...[...problems, ...warnings].map((line) => `! ${line}`));
-  return config;
 }
 
 /** Also updates the folder, whose dashboards a Grafana may read, and which would keep the old secrets. */

@@ -1,5 +1,6 @@
 import { dirname, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
+import { listOpenPortProblems } from '../open-port.ts';
 import { findOwnCertificate } from '../own-certificate.ts';
 import { findOwnPassword } from '../own-login.ts';
 import { print } from '../print.ts';
@@ -17,6 +18,7 @@ export type Setup = (typeof setups)[number];
 /** Writes the files of a setup, and prints the receivers and the changes. */
 export function writeSetup(setup: Setup, file: string, config: Config, root: string): Outcomes {
   const isShared = setup === 'existing';
+  const openPort = listOpenPortProblems(file, config);
   const { folder, notes, outcomes } =
     setup === 'debian'
       ? configureDebian(config, root, file)
@@ -30,6 +32,7 @@ export function writeSetup(setup: Setup, file: string, config: Config, root: str
     ...describeProxy(receivers, proxy),
     ...(isShared ? [...listVersionNeeds(receivers), ...listProxyNeeds(receivers, proxy)] : []),
     ...describeDeadLinks(config, setup),
+    ...openPort.map((line) => `! ${line}`),
     ...describeMissingAccess(config),
     ...describeOutcomes(outcomes, folder),
     ...notes,

@@ -83,6 +83,7 @@ const schemaFile = fileURLToPath(new URL('../../../src/config/rackwatch.schema.j
 /** The keys of the configuration that `init` sets, besides the sources. */
 export interface Settings {
   readonly listen?: string;
+  readonly login?: 'none';
   readonly web_config_file?: string;
   readonly accept_by_http?: true;
   readonly hosts?: readonly string[];
@@ -102,9 +103,7 @@ export function renderConfig(discovery: Discovery, { listen, ...settings }: Sett
     ...(existsSync(schemaFile) ? [`# yaml-language-server: $schema=${schemaFile}`] : []),
     '# Written by `rackwatch init`. Running it again adds what is new, and asks before it changes a line.',
     '# Paths are relative to the folder of this file.',
-    ...(listen
-      ? yamlLines({ listen })
-      : ['listen: 127.0.0.1:9947 # before you allow other hosts, add a login with web_config_file']),
+    ...(listen ? yamlLines({ listen }) : ['listen: 127.0.0.1:9947 # any other address needs a login']),
     ...Object.entries(settings).flatMap(([key, value]) => yamlLines({ [key]: value })),
     'sources:',
     ...sections.flat().map((line) => (line === '' ? '' : `  ${line}`)),

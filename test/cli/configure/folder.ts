@@ -42,6 +42,7 @@ export function createFolder(settings: object, base = 'https://192.0.2.1') {
   const file = join(folder, 'rackwatch.yaml');
   const common = {
     listen: '10.0.0.5:9947',
+    login: 'none',
     links: { rackwatch: 'http://10.0.0.5:9947' },
     sources: { ceph: { managers: ['http://192.0.2.1:9283'] } },
   };

@@ -90,7 +90,7 @@ test('SIGHUP applies a valid file completely and rejects an invalid one', async 
   const refused = await fetch(`${url}/-/reload`, { method: 'POST' });
   expect([refused.status, await refused.text()]).toEqual([422, expect.stringContaining('wrong: unknown key')]);
 
-  writeFileSync(file, `scrape_timeout: 7s\nreload_by_http: true\nweb_config_file: /etc/web.yaml\n${oneSource}`);
+  writeFileSync(file, `scrape_timeout: 7s\nreload_by_http: true\nweb_config_file: ${configFile('{}')}\n${oneSource}`);
   expect((await fetch(`${url}/-/reload`, { method: 'POST' })).status).toBe(200);
   await until(() => output().includes('the new web_config_file takes effect at the next start'), {
     what: 'the warning',

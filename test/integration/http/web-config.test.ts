@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import { get } from 'node:https';
+import { Agent, get } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
 import { connect } from 'node:tls';
@@ -51,6 +51,11 @@ test('empty sections are the same as missing ones', () => {
   expect(loadWebConfig(fileOf(sections))).toMatchObject({ headers: {}, users: new Map() });
   expect(checkWebConfig(fileOf(sections))).toEqual({ problems: [], warnings: [] });
   expect(loadWebConfig(fileOf('http_server_config:\n  headers:\n'))).toMatchObject({ headers: {} });
+});
+
+test.each(['', '\n', '# basic_auth_users:\n', 'null\n', '---\n', '~'])('the empty file %j is an error', (text) => {
+  const file = fileOf(text);
+  for (const read of [loadWebConfig, checkWebConfig]) expect(() => read(file)).toThrow(`${file} is empty`);
 });
 
 test('adds headers to every response', async () => {
@@ -296,6 +301,25 @@ test('logs removed protection, but not an unchanged or empty file', async () => 
   await until(isLogged('TLS stays on'), { what: 'the removal of TLS is logged' });
   expect(lines.filter((line) => line.includes('no password is required'))).toHaveLength(1);
   expect(await ask(port, {})).toBe(200);
+  await server.close();
+  await app.close();
+});
+
+test('a connection without a certificate is refused once certificates have replaced the passwords', async () => {
+  const file = join(identity.folder, 'replaced.yml');
+  const tls = { cert_file: 'server.crt', key_file: 'server.key' };
+  writeFileSync(file, stringify({ tls_server_config: tls, basic_auth_users: { prom: bcrypt.hashSync('secret', 4) } }));
+  const app = appOf();
+  const server = buildServer(app, loadWebConfig(file), true);
+  await server.listen({ port: 0, host: '127.0.0.1' });
+  const { port } = server.server.address() as AddressInfo;
+  const agent = new Agent({ keepAlive: true, maxSockets: 1 });
+  expect(await ask(port, { agent })).toBe(401);
+  const required = { ...tls, ...ca, client_auth_type: 'RequireAndVerifyClientCert' };
+  writeFileSync(file, stringify({ tls_server_config: required }));
+  const changedAnswer = async () => [await ask(port, { agent })].find((status) => status !== 401);
+  expect(await until(changedAnswer, { what: 'the edit applies' })).toBe(403);
+  expect(await ask(port, identity.client)).toBe(200);
   await server.close();
   await app.close();
 });

@@ -60,7 +60,7 @@ describeLab(['lxd', 'debian package'], () => {
     await runInside(
       'sh',
       '-ec',
-      `sed -i -e '/^listen:/d' -e '1i listen: 0.0.0.0:9947' ${CONFIG}; systemctl restart rackwatch`,
+      `sed -i -e '/^listen:/d' -e '1i listen: 0.0.0.0:9947' -e '1i login: none' ${CONFIG}; systemctl restart rackwatch`,
     );
   });
 

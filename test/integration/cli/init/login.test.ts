@@ -9,7 +9,7 @@ import { listFiles } from '../../../cli/configure/folder.ts';
 import { startPlatform } from '../../../cli/init/fake-platform.ts';
 import { readLogin } from '../../../cli/init/first-dialogue.ts';
 import { runInit } from '../../../cli/init/run-init.ts';
-import { configFile, oneSource, startRackwatch } from '../../../cli/program.ts';
+import { oneSource, startRackwatch } from '../../../cli/program.ts';
 import { runCommand } from '../../../cli/run-command.ts';
 import { eventually } from '../../../support/eventually.ts';
 import { freePort } from '../../../support/free-port.ts';
@@ -39,7 +39,7 @@ test.each([
 
 test('the login can be refused', async () => {
   const { config, output } = await initWith('10.0.0.5', 'No');
-  expect([config.listen, config.web_config_file]).toEqual(['10.0.0.5:9947', undefined]);
+  expect([config.listen, config.web_config_file, config.login]).toEqual(['10.0.0.5:9947', undefined, 'none']);
   expect(output).toContain('! listen: every host that reaches 10.0.0.5:9947 can read the pages without a login');
 });
 
@@ -130,16 +130,4 @@ test.each([
   await once(server.listen(port, '127.0.0.1'), 'listening');
   expect((await runCommand('status', '--config', file)).stderr).toContain(cause);
   expect(logins).toEqual([undefined]);
-});
-
-test.each([
-  [':9947', '', true],
-  ['0.0.0.0:9947', 'basic_auth_users: {}', true],
-  ['0.0.0.0:9947', `basic_auth_users: { me: $2b$04$${'a'.repeat(53)} }`, false],
-  ['[::1]:9947', '', false],
-])('check and doctor mention %s with the web configuration %j: %s', async (listen, web, isOpen) => {
-  const file = configFile(`listen: "${listen}"\n${web && `web_config_file: ${configFile(web)}\n`}${oneSource}`);
-  const { code, stdout } = await runCommand('check', '--strict', '--config', file);
-  const { stderr } = await runCommand('doctor', '--config', file);
-  expect([code, ...[stdout, stderr].map((text) => text.includes('without a login'))]).toEqual([0, isOpen, isOpen]);
 });
