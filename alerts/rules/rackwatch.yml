@@ -515,9 +515,9 @@ groups:
         annotations:
           summary: "{{ $labels.member }} returns metrics that rackwatch drops or changes"
           description: >-
-            {{ $value }} lines of the metrics of {{ $labels.member }} were dropped or lost a label. Either the server is newer
-            than rackwatch and has new labels, or the name of a disk or network card inside an instance contains a forged
-            series. rackwatch doctor shows which.
+            {{ $value }} lines of the metrics of {{ $labels.member }} were dropped or lost a label. An instance has too many
+            devices, the server is newer than rackwatch and has new labels, or the name of a disk or network card inside an
+            instance contains a forged series. rackwatch doctor shows which.
           runbook_url: /runbooks/RackwatchSamplesRefused.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "15686" # Dropped series and samples

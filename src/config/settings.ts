@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { DEFAULT_MAX_SERIES } from '../engine/size-limits.ts';
 import type { SettingDefaults } from '../engine/source.ts';
 import { duration } from './duration.ts';
 
@@ -9,7 +10,7 @@ const seriesKeys = {
   max_series: z
     .int()
     .min(1)
-    .optional()
+    .default(DEFAULT_MAX_SERIES)
     .describe('Maximum number of series per target. Further series are dropped and counted, and an alert fires.'),
   keep_families: z
     .array(familyPattern)

@@ -1,11 +1,25 @@
+import { hash } from 'node:crypto';
+
 /** Control characters, halves of surrogate pairs, line separators, and characters that change the direction of text. */
 const unsafe = /[\p{Cc}\p{Cs}\u2028\u2029\u202a-\u202e\u2066-\u2069]+/gu;
 
 /** Matches all unsafe text, and also valid surrogate pairs. Much faster than `unsafe`. */
 const suspicious = /[^\x20-\x7e\u00a0-\u2027]/;
 
-/** Replaces characters that a terminal or a URL encoder would not treat as text by a space. */
-export const cleanText = (text: string): string => (suspicious.test(text) ? text.replaceAll(unsafe, ' ') : text);
+/** No real name, path or message is longer. */
+export const MAX_NAME_LENGTH = 4096;
+/** Far below the limit, so that an id that contains a shortened name is not shortened again. */
+const KEPT_LENGTH = 100;
+
+/**
+ * Replaces characters that a terminal or a URL encoder would not treat as text by a space. Shortens a very long text,
+ * and ends it with a digest, so that different names stay different.
+ */
+export function cleanText(text: string): string {
+  if (text.length > MAX_NAME_LENGTH)
+    return `${cleanText(text.slice(0, KEPT_LENGTH))}…${hash('sha256', text).slice(0, 12)}`;
+  return suspicious.test(text) ? text.replaceAll(unsafe, ' ') : text;
+}
 
 /** Lists without unsafe text. Sources reuse unchanged ones in the next cycle. */
 const cleanLists = new WeakSet<object>();

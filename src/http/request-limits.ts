@@ -25,8 +25,10 @@ export function limitRequests(server: FastifyInstance, idleMs = IDLE_TIMEOUT_MS)
 }
 
 function limitInFlight(server: FastifyInstance): void {
-  // These routes wait for targets. Each has its own limit, so that it cannot starve a scrape.
-  const byRoute = new Map(['/api/preflight', '/probe', '/-/ready'].map((url) => [url, new Set<FastifyRequest>()]));
+  // These routes wait for targets. Each has its own limit, so that neither they nor the pages can starve a scrape.
+  const byRoute = new Map(
+    ['/metrics', '/api/preflight', '/probe', '/-/ready'].map((url) => [url, new Set<FastifyRequest>()]),
+  );
   const others = new Set<FastifyRequest>();
   const groupOf = ({ routeOptions }: FastifyRequest) => byRoute.get(routeOptions.url ?? '') ?? others;
   server.addHook('onRequest', async (request, reply) => {

@@ -1,29 +1,60 @@
 import { SourceError } from '../engine/errors.ts';
+import { requireAtMost } from '../engine/size-limits.ts';
 
 /** JSON.parse takes up to a microsecond for each list and object, and blocks the event loop. */
 const MAX_LISTS_AND_OBJECTS = 100_000;
+const MAX_VALUES = 2_000_000;
 
 /** Shorter texts cannot contain that many lists and objects. */
 const MIN_CHECKED_LENGTH = 64 * 1024;
 
 /**
- * Like JSON.parse, but rejects responses with so many brackets that they would block the event loop for seconds.
+ * Like JSON.parse, but rejects responses that would block the event loop for seconds, or fill the memory.
  * @throws SourceError `too_large`, or a SyntaxError whose message quotes part of `text`
  */
-export function parseJson(text: string): unknown {
-  if (text.length > MIN_CHECKED_LENGTH && hasTooManyBrackets(text))
-    throw new SourceError('too_large', `the response has more than ${MAX_LISTS_AND_OBJECTS} lists and objects`);
-  return JSON.parse(text);
-}
+export const parseJson = (text: string): unknown =>
+  text.length > MIN_CHECKED_LENGTH ? new JsonBudget(MAX_LISTS_AND_OBJECTS, MAX_VALUES).parse(text) : JSON.parse(text);
 
 /** Whether `code` is the character code of [ or {. */
 export const isOpeningBracket = (code: number): boolean => code === 0x5b || code === 0x7b;
 
-function hasTooManyBrackets(text: string): boolean {
-  let count = 0;
-  for (let index = 0; index < text.length; index++)
-    if (isOpeningBracket(text.charCodeAt(index)) && ++count > MAX_LISTS_AND_OBJECTS) return true;
-  return false;
+const QUOTE = 0x22;
+const COMMA = 0x2c;
+const BACKSLASH = 0x5c;
+
+/** Limits what the parts of one response contain together. Counts before it parses, so that nothing is allocated. */
+export class JsonBudget {
+  readonly #maxListsAndObjects: number;
+  readonly #maxValues: number;
+  #listsAndObjects = 0;
+  #values = 0;
+
+  constructor(maxListsAndObjects: number, maxValues: number) {
+    this.#maxListsAndObjects = maxListsAndObjects;
+    this.#maxValues = maxValues;
+  }
+
+  /** For a response that may be long. Its limits grow with a limit of more than 64 MiB. */
+  static forLongResponse(maxBytes: number): JsonBudget {
+    const factor = Math.ceil(maxBytes / 2 ** 26);
+    return new JsonBudget(factor * 1_000_000, factor * 3_000_000);
+  }
+
+  /** @throws like `parseJson` */
+  parse(text: string): unknown {
+    let isInString = false;
+    for (let index = 0; index < text.length; index++) {
+      const code = text.charCodeAt(index);
+      // Brackets in a string, such as an instance's description, cost nothing.
+      if (code === QUOTE) isInString = !isInString;
+      else if (isInString) index += code === BACKSLASH ? 1 : 0;
+      else if (code === COMMA) this.#values++;
+      else if (isOpeningBracket(code)) this.#listsAndObjects++;
+    }
+    requireAtMost(this.#listsAndObjects, this.#maxListsAndObjects, 'lists and objects');
+    requireAtMost(this.#values, this.#maxValues, 'values');
+    return JSON.parse(text);
+  }
 }
 
 /** The responses of supported servers are nested at most a dozen levels deep. */

@@ -4,6 +4,7 @@ import { hasLoneProject } from '../checks/framework/lone-project.ts';
 import { listProbeTitles } from '../checks/probes/titles.ts';
 import { DAY_MS } from '../engine/units.ts';
 import { listDrives } from '../model/hardware/drives/drives.ts';
+import { instanceName, knownInstances } from '../model/instances/index-of-instances.ts';
 import { type InstanceCopies, listCopies } from '../model/instances/upkeep.ts';
 import { listVolumes } from '../model/storage/volumes.ts';
 import { WHOLE } from '../usage/measures.ts';
@@ -30,6 +31,8 @@ export interface ReportedUptime extends Subject {
   readonly times: Times;
   readonly noDataMs: number;
   readonly outageCount: number;
+  /** True for an instance that the cluster no longer lists. */
+  readonly isDeleted: boolean;
 }
 
 /** What is compared with the week before. */
@@ -125,6 +128,7 @@ function readPresent({ archive, usage }: Sources, result: LatestResult) {
   return {
     atMs: nowMs,
     hasArchive: archive !== undefined,
+    instanceNames: new Set(knownInstances(facts)?.map(instanceName)),
     probeTitles: listProbeTitles(result.input),
     hasLoneProject: hasLoneProject(result.input),
     todo: listTasks(result, { outlooks, certificates }),
@@ -196,6 +200,7 @@ function listUptime(
       noDataMs: uptime.noDataMs(subject, present.atMs),
       title: inWordsOf(present, titleOfSubject(subject, present.probeTitles)),
       outageCount: outages.get(keyOfSubject(subject))?.length ?? 0,
+      isDeleted: subject.kind === 'instance' && !present.instanceNames.has(subject.name),
     }))
     .filter(({ kind, times }) => (kind === 'instance' || kind === 'probe') && times.up + times.down > 0)
     .sort((a, b) => b.times.down - a.times.down || Number(b.kind === 'probe') - Number(a.kind === 'probe'));

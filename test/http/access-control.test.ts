@@ -183,24 +183,15 @@ test('several Host headers, or none in HTTP/1.1, are a bad request', async () =>
 test('handles 40 requests at a time, rejects further ones with a retry time, and always responds to health checks', async () => {
   const app = appOf({ hangs: true, scrapeTimeoutMs: 60_000 });
   const port = await listening(app);
-  const held = Array.from({ length: 40 }, () => {
-    const socket = connect(port, '127.0.0.1', () => socket.write('GET /metrics HTTP/1.1\r\nhost: a\r\n\r\n'));
-    socket.on('error', () => undefined);
-    return socket;
-  });
   const url = `http://127.0.0.1:${port}`;
-  const next = await until(
-    async () => {
-      const answer = await fetch(`${url}/config`);
-      await answer.text();
-      return answer.status === 503 ? answer : undefined;
-    },
-    { what: 'forty requests are active' },
-  );
-  expect(next.headers.get('retry-after')).toBe('1');
-  expect((await fetch(`${url}/-/healthy`)).status).toBe(200);
-  for (const socket of held) socket.destroy();
-  await until(async () => (await fetch(`${url}/config`)).status === 200 || undefined, {
+  const held = new AbortController();
+  const next = await Promise.race(Array.from({ length: 41 }, () => fetch(`${url}/metrics`, { signal: held.signal })));
+  expect([next.status, next.headers.get('retry-after')]).toEqual([503, '1']);
+  // Scrapes and pages have separate limits.
+  for (const path of ['/-/healthy', '/config']) expect((await fetch(`${url}${path}`)).status).toBe(200);
+  held.abort();
+  const headers = { 'x-prometheus-scrape-timeout-seconds': '1' };
+  await until(async () => (await fetch(`${url}/metrics`, { headers })).status === 200 || undefined, {
     what: 'the forty requests have ended',
   });
 });

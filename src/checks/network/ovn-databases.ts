@@ -1,3 +1,4 @@
+import { lookUp } from '../../engine/look-up.ts';
 import { listDatabases, unconfiguredMembers } from '../../model/network/ovn-voters.ts';
 import { createMemberLookup } from '../../model/redundancy/survival/server-members.ts';
 import { thingId, thingOf } from '../../model/things.ts';
@@ -111,7 +112,8 @@ const ovnDatabaseServerCutOff = defineFault({
     find: forEachTarget(ovnFacts, (ovn, input) =>
       findServerFaults(ovn, input, {
         isFaulty: ({ connected, up }) => up && connected === false,
-        describe: (server, db) => raftStatusTexts[raftStatusOf(ovn, server, db)] ?? 'has no contact with the majority',
+        describe: (server, db) =>
+          lookUp(raftStatusTexts, raftStatusOf(ovn, server, db)) ?? 'has no contact with the majority',
         pluralText: 'database servers have no contact with the majority',
       }),
     ),

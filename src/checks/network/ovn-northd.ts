@@ -1,3 +1,4 @@
+import { lookUp } from '../../engine/look-up.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { MAX_CHANGE_DELAY_MS, type OvnFacts, ovnFacts } from '../../sources/ovn/facts.ts';
 import { type CheckInput, forEachTarget } from '../framework/check.ts';
@@ -90,7 +91,7 @@ const ovnNorthdCutOff = defineFault({
               state: 'degraded',
               thing: thingOf('northd', 'local'),
               name: 'ovn-northd',
-              text: `the ovn-northd on the host of rackwatch ${northdStatusTexts[northd.status] ?? 'is not connected to both databases'}`,
+              text: `the ovn-northd on the host of rackwatch ${lookUp(northdStatusTexts, northd.status) ?? 'is not connected to both databases'}`,
               dependsOn: listServersWithoutQuorum(databases),
               timeout: previousFindings && northd.status === 'silent' ? { ageSeconds } : undefined,
             },

@@ -136,9 +136,9 @@ const rackwatchSamplesRefused = defineFault({
     for: ['10m', 'a daemon may return incomplete metrics during an upgrade'],
     summary: '{{ $labels.member }} returns metrics that rackwatch drops or changes',
     description: template`
-      {{ $value }} lines of the metrics of {{ $labels.member }} were dropped or lost a label. Either the server is newer
-      than rackwatch and has new labels, or the name of a disk or network card inside an instance contains a forged
-      series. rackwatch doctor shows which.
+      {{ $value }} lines of the metrics of {{ $labels.member }} were dropped or lost a label. An instance has too many
+      devices, the server is newer than rackwatch and has new labels, or the name of a disk or network card inside an
+      instance contains a forged series. rackwatch doctor shows which.
     `,
     dashboard: ['rackwatch-self', 'Dropped series and samples'],
   },

@@ -1,4 +1,5 @@
 import type { MetricType } from '../metric.ts';
+import { requireAtMost } from '../size-limits.ts';
 import type { FamilyText, OpenFamily } from './family-text.ts';
 import { hashLabelName } from './regroup-scan.ts';
 
@@ -27,6 +28,9 @@ const familySuffixes = new Map<string | undefined, string>([
   ['counter', '_total'],
   ['info', '_info'],
 ]);
+
+/** Each family has its own buffer. Ceph has about 500. */
+const MAX_FAMILIES = 10_000;
 
 interface Declaration {
   type: string | undefined;
@@ -77,6 +81,7 @@ export class TextFamilies {
     if (keyword === 'TYPE') family.type ??= text.trim().toLowerCase();
     else family.help ??= unescapeHelp(text.trimEnd());
     this.#declarations.set(name, family);
+    requireAtMost(this.#declarations.size, MAX_FAMILIES, 'metric families');
     this.#sectionFamily = this.#rules.isStrict?.(name) ? name : undefined;
   }
 
@@ -102,6 +107,7 @@ export class TextFamilies {
       ...(labels ? { labels: new Set(labels), labelHashes: Int32Array.from(labels, hashLabelName) } : {}),
     };
     this.#destinations.set(sampleName, destination);
+    requireAtMost(this.#destinations.size, MAX_FAMILIES, 'metric families');
     return destination;
   }
 

@@ -17,7 +17,8 @@ const lineFeed = Buffer.from('\n');
  * timestamps and exemplars. Real servers violate the format, so the parser accepts families in any order or in several
  * places, repeated or missing HELP and TYPE lines, and unescaped label values. It skips and counts invalid lines.
  * @param chunks the text, split only at line ends
- * @throws SourceError `protocol` if there are more invalid lines than samples, as with HTML, JSON or binary data
+ * @throws SourceError `protocol` if there are more invalid lines than samples, as with HTML, JSON or binary data;
+ * `too_large` for too many families
  */
 export async function regroupText(chunks: Iterable<Buffer>, options: RegroupOptions): Promise<RegroupResult> {
   const grouper = new LineGrouper(options);

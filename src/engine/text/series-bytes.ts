@@ -1,3 +1,4 @@
+import { MAX_NAME_LENGTH } from '../clean-text.ts';
 import type { Metric } from '../metric.ts';
 
 const SPACE = 0x20;
@@ -62,6 +63,7 @@ export function writePlainSeries<L extends string>(
     if (!value) continue;
     // A server can send a number where the type promises a string.
     if (typeof value !== 'string' || at + label.length + value.length + 5 > limit) return -1;
+    if (value.length > MAX_NAME_LENGTH) return -1;
     at = writePlain(value, to, copy(names, namesStart, namesEnd, to, at));
     if (at < 0) return -1;
     to.setUint8(at++, QUOTE);

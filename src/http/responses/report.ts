@@ -40,16 +40,24 @@ export interface ReportResponse extends Digest, Pick<Report, Passed> {
   /** `2026-W52`. Absent for the last seven days. */
   readonly week: string | undefined;
   readonly todo: readonly TaskResponse[];
+  /** The worst first. */
   readonly uptime: readonly UptimeResponse[];
+  /** Number of deleted instances that `uptime` lacks. */
+  readonly uptimeLeftOut: number;
   readonly snapshots: Report['copies'];
   readonly certificates: readonly Omit<Expiry, 'look'>[];
   /** The rest of the page in words. */
   readonly sections: readonly Section[];
 }
 
+/** A CI system creates thousands in a week. */
+const MAX_DELETED_INSTANCES = 200;
+
 export function toReportResponse(report: Report): ReportResponse {
   const { atMs, disks, energy, filling, fromMs, incidents, largestVolumes, monitoredMs, outageMs, toMs } = report;
   const digest = digestOf(report);
+  const leftOut = new Set(report.uptime.filter(({ isDeleted }) => isDeleted).slice(MAX_DELETED_INSTANCES));
+  const uptime = report.uptime.filter((entry) => !leftOut.has(entry));
   return {
     ...digest,
     week: report.week?.id,
@@ -61,10 +69,11 @@ export function toReportResponse(report: Report): ReportResponse {
       check,
       thing: about.subject.id,
     })),
-    uptime: report.uptime.map(({ kind, name, noDataMs, outageCount, times }) => {
+    uptime: uptime.map(({ kind, name, noDataMs, outageCount, times }) => {
       const { down: downMs, planned: plannedMs, stopped: stoppedMs, up: upMs } = times;
       return { kind, name, percent: uptimePercent(times), upMs, downMs, plannedMs, stoppedMs, noDataMs, outageCount };
     }),
+    uptimeLeftOut: leftOut.size,
     snapshots: report.copies,
     certificates: report.certificates.map(({ expiresAtMs, name, thing }) => ({ thing, name, expiresAtMs })),
     sections: Object.values(sectionsOf(report)).flatMap(({ lines, note, title }) =>

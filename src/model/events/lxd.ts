@@ -1,4 +1,5 @@
 import type { FactsView } from '../../engine/insight.ts';
+import { lookUp } from '../../engine/look-up.ts';
 import { systemMessage } from '../../engine/plain-text.ts';
 import type { Entity, InstanceFacts, InstanceStop } from '../../sources/lxd/facts.ts';
 import { lxdFacts, OFFLINE_WARNING } from '../../sources/lxd/facts.ts';
@@ -109,7 +110,7 @@ const objects: Readonly<Record<string, string>> = {
 /** @param action such as `storage-pool-updated` */
 function describeChange(action: string): string {
   const [, object = '', verb = ''] = /^(.+)-(\w+)$/.exec(action) ?? [];
-  return `A user has ${verbs[verb] ?? verb} ${objects[object] ?? `the ${object.replace('-', ' ')}`}`;
+  return `A user has ${lookUp(verbs, verb) ?? verb} ${lookUp(objects, object) ?? `the ${object.replace('-', ' ')}`}`;
 }
 
 /** The servers as a whole. */

@@ -1,3 +1,4 @@
+import { lookUp } from '../../engine/look-up.ts';
 import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import { monitorsOf } from '../redundancy/services/ceph.ts';
 import { createLister, type Inventory, type ListedName, type ListedThing } from './things.ts';
@@ -71,6 +72,6 @@ const kindByDaemonType: Readonly<Record<string, string>> = { osd: 'osd', mon: 'm
 /** The daemon that owns a socket, if it is an OSD, a monitor or an MDS. */
 function ownerOf(name: string): ListedName | undefined {
   const [, type = '', id = ''] = /^([^.]+)\.(.+)$/.exec(name) ?? [];
-  const kind = kindByDaemonType[type];
+  const kind = lookUp(kindByDaemonType, type);
   return kind === undefined ? undefined : { kind, name: id };
 }

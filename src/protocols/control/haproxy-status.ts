@@ -1,4 +1,5 @@
 import { SourceError } from '../../engine/errors.ts';
+import { MAX_LIST_ITEMS, requireAtMost } from '../../engine/size-limits.ts';
 
 /** A line of `show stat`. https://docs.haproxy.org/2.6/management.html#9.1 */
 export interface HaproxyRow {
@@ -35,6 +36,7 @@ export function readHaproxyStatus(text: string): HaproxyStatus {
   if (!table) throw new SourceError('protocol', `unexpected response to show stat: ${text.trim().slice(0, 80)}`);
   const columns = new Map(splitLine(table[1] as string).map((name, index) => [name, index]));
   const rows = (table[2] as string).trimEnd().split('\n').filter(Boolean);
+  requireAtMost(rows.length, MAX_LIST_ITEMS, 'proxies and servers');
   const failedReloads = /^\d+\s+master\s.*\[failed: (\d+)\]/m.exec(text)?.[1];
   const states = readServerStates(text);
   const oldWorkers = /^# old workers\n((?:\d.*\n?)*)/m.exec(text)?.[1];

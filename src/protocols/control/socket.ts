@@ -1,6 +1,7 @@
 import { connect, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { codeOf, describeError, SourceError } from '../../engine/errors.ts';
+import { requireFewLines } from '../../engine/size-limits.ts';
 import { trustFor } from '../tls/trust.ts';
 import { runWithTimeout } from '../with-timeout.ts';
 import type { ControlAddress, ControlChannel, Reply } from './channel.ts';
@@ -27,12 +28,7 @@ export class ControlSocket implements ControlChannel {
   async ask(signal: AbortSignal): Promise<Reply> {
     const responses: string[] = [];
     try {
-      for (const command of this.#commands)
-        responses.push(
-          await runWithTimeout(signal, TIMEOUT_MS, (deadline) =>
-            exchange(this.#open(), this.#address, command, deadline),
-          ),
-        );
+      for (const command of this.#commands) responses.push(await this.#exchange(command, signal));
     } catch (error) {
       // Other errors, such as missing permissions, do not mean that the daemon is unresponsive, nor does any error
       // after an answer.
@@ -40,6 +36,14 @@ export class ControlSocket implements ControlChannel {
       return { silence: describeError(error), ...(codeOf(error) === 'timeout' && { hasTimedOut: true }) };
     }
     return { text: responses.join('\n') };
+  }
+
+  async #exchange(command: string, signal: AbortSignal): Promise<string> {
+    const response = await runWithTimeout(signal, TIMEOUT_MS, (deadline) =>
+      exchange(this.#open(), this.#address, command, deadline),
+    );
+    requireFewLines(response);
+    return response;
   }
 
   #open(): Socket {

@@ -1,3 +1,5 @@
+import { lookUp } from '../../engine/look-up.ts';
+
 export interface ZoneStatus {
   readonly zone: string;
   readonly state: string;
@@ -24,5 +26,5 @@ export const readZoneStatus = (text: string): readonly ZoneStatus[] =>
       Number(serial),
     ]);
     const catalog = /^\tcatalog: /m.test(lines) ? { isValidCatalog: !lines.includes('\tcatalog-invalid: ') } : {};
-    return [{ zone, state: renamedStates[state] ?? state, serials: Object.fromEntries(serials), ...catalog }];
+    return [{ zone, state: lookUp(renamedStates, state) ?? state, serials: Object.fromEntries(serials), ...catalog }];
   });

@@ -98,6 +98,8 @@ export interface Instance {
   readonly state?: InstanceState | null;
   /** Not from the server: for how long `InstanceReader` has cached `state`. Undefined if it was just read. */
   readonly stateAgeMs?: number | undefined;
+  /** Not from the server: `limitInstance` has left out devices. */
+  readonly hasMoreDevices?: true;
 }
 
 export interface Snapshot {
@@ -105,6 +107,8 @@ export interface Snapshot {
 }
 
 export interface InstanceState {
+  /** Not from the server: `limitInstance` has left out interfaces with their addresses. */
+  readonly hasMoreInterfaces?: true;
   /** -1 if unknown, as for virtual machines whose agent does not answer. */
   readonly processes?: number;
   readonly memory?: { readonly usage: number } | null;

@@ -1,5 +1,7 @@
 import { codeOf, type ErrorCode } from '../../engine/errors.ts';
+import { requireAtMost } from '../../engine/size-limits.ts';
 import type { Instance, Project } from './api.ts';
+import { limitInstance } from './instance-limits.ts';
 import type { LxdApi, Query } from './server.ts';
 
 /**
@@ -31,12 +33,20 @@ export async function listInstances(api: LxdApi, options: InstanceListOptions): 
   const query = { recursion: brief ? 1 : 2 } as const;
   try {
     const instances = await api.get<Instance[]>('/1.0/instances', signal, { ...query, 'all-projects': true });
-    return withoutTemporaryCopies(instances);
+    return limitList(instances);
   } catch (error) {
     if (!projectErrors.has(codeOf(error))) throw error;
     if (codeOf(error) === 'forbidden') options.onRestriction?.();
-    return withoutTemporaryCopies(await listByProject(api, query, options));
+    return limitList(await listByProject(api, query, options));
   }
+}
+
+/** Each instance costs memory for its facts, its series and its graphs. */
+const MAX_INSTANCES = 20_000;
+
+function limitList(instances: readonly Instance[]): Instance[] {
+  requireAtMost(instances.length, MAX_INSTANCES, 'instances');
+  return withoutTemporaryCopies(instances).map(limitInstance);
 }
 
 async function listByProject(

@@ -5,6 +5,7 @@ import { type CacheAges, maxAge } from './ages.ts';
 import type { Instance } from './api.ts';
 import { canChangeInstance, type LxdEvent } from './events/event.ts';
 import { type InstanceKey, keyOf } from './events/request.ts';
+import { limitInstance } from './instance-limits.ts';
 import { type InstanceListOptions, listInstances } from './instance-list.ts';
 import { Ipv4Rechecks } from './ipv4-rechecks.ts';
 import type { LxdMember } from './member.ts';
@@ -55,6 +56,7 @@ export class InstanceReader {
   listed: readonly Instance[] = [];
   /** False in the first cycle. */
   hasListed = false;
+  #listedByKey: ReadonlyMap<string, Instance> = new Map();
   readonly #details = new Map<string, CachedDetails>();
   /** Instances with an event since their state was read, or whose recheck is due. */
   readonly #changedKeys = new Set<string>();
@@ -67,6 +69,12 @@ export class InstanceReader {
   #canReadAll = true;
   /** A list is outdated at once if it is invalidated while it is read. */
   #invalidationCount = 0;
+
+  /** A listed instance with its last known state. @param key `PROJECT/NAME` */
+  find(key: string): Instance | undefined {
+    const instance = this.#listedByKey.get(key);
+    return instance && merge(instance, { state: this.#details.get(key)?.details.state ?? null });
+  }
 
   /** Makes the next `read` request the list again. */
   invalidateList(): void {
@@ -179,7 +187,7 @@ export class InstanceReader {
       read: async (instance, deadline) => {
         const path = `/1.0/instances/${encodeURIComponent(instance.name)}`;
         const response = await api.get<Instance>(path, deadline, { recursion: 1, project: instance.project });
-        this.#store(instance, detailsOf(response), now);
+        this.#store(instance, detailsOf(limitInstance(response)), now);
       },
       onFailure: (instance, failure) => {
         // The instance was deleted.
@@ -214,7 +222,8 @@ export class InstanceReader {
     this.listed = listed.map(({ backups: _backups, snapshots: _snapshots, state: _state, ...brief }) => brief);
     this.hasListed = true;
     this.#listedAt = isComplete && invalidationCount === this.#invalidationCount ? now : Number.NEGATIVE_INFINITY;
-    const present = new Set(listed.map(keyOf));
+    this.#listedByKey = new Map(this.listed.map((instance) => [keyOf(instance), instance]));
+    const present = new Set(this.#listedByKey.keys());
     for (const collection of [this.#details, this.#changedKeys, this.#agents])
       for (const key of collection.keys()) if (!present.has(key)) collection.delete(key);
     this.#rechecks.retain(present);

@@ -1,5 +1,7 @@
+import { codeOf } from '../../engine/errors.ts';
 import { yieldIfNeeded } from '../../engine/event-loop.ts';
-import { incrementDepth, isOpeningBracket, parseJson } from '../json.ts';
+import { MAX_LIST_ITEMS, requireAtMost } from '../../engine/size-limits.ts';
+import { incrementDepth, isOpeningBracket, JsonBudget } from '../json.ts';
 
 /** Longer responses are parsed in chunks: JSON.parse blocks for hundreds of ms on 5,000 instances (15 MB). */
 export const LONG_RESPONSE_BYTES = 1024 * 1024;
@@ -20,23 +22,28 @@ const isClosingBracket = (byte: number): boolean => byte === 0x7d || byte === 0x
 /**
  * Like JSON.parse for responses with a long list in `metadata`, but yields to the event loop. Returns undefined for any
  * other response, including invalid JSON. The caller then parses it normally and reports the error.
+ * @param maxBytes the limit for the size of responses
+ * @throws SourceError `too_large`
  */
-export async function parseLongList(body: Buffer): Promise<object | undefined> {
+export async function parseLongList(body: Buffer, maxBytes = body.length): Promise<object | undefined> {
   const headerLength = body.subarray(0, MAX_HEADER_BYTES).indexOf(LIST_START);
   if (headerLength < 0) return undefined;
   const items: unknown[] = [];
+  const budget = JsonBudget.forLongResponse(maxBytes);
   try {
     let start = headerLength + LIST_START.length;
     for (;;) {
       const end = findChunkEnd(body, start);
-      for (const item of parseJson(`[${body.toString('utf8', start, end)}]`) as readonly unknown[]) items.push(item);
+      for (const item of budget.parse(`[${body.toString('utf8', start, end)}]`) as readonly unknown[]) items.push(item);
+      requireAtMost(items.length, MAX_LIST_ITEMS, 'items');
       start = end + 1;
       if (body[end] !== COMMA) break;
       await yieldIfNeeded();
     }
     const envelope = `${body.toString('utf8', 0, headerLength)}"metadata":null${body.toString('utf8', start)}`;
-    return { ...JSON.parse(envelope), metadata: items };
-  } catch {
+    return { ...(budget.parse(envelope) as object), metadata: items };
+  } catch (error) {
+    if (codeOf(error) === 'too_large') throw error;
     return undefined;
   }
 }

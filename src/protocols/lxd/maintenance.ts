@@ -1,4 +1,5 @@
 import { codeOf } from '../../engine/errors.ts';
+import { lookUp } from '../../engine/look-up.ts';
 import type { Operation } from './api.ts';
 import type { LxdApi } from './server.ts';
 
@@ -19,7 +20,7 @@ export const isMaintenance = (description: string): boolean => Object.hasOwn(kin
 
 /** Returns undefined unless the operation is an evacuation or a restore. */
 export function maintenanceOf({ created_at, description, location, resources }: Operation): Maintenance | undefined {
-  const kind = kindByDescription[description];
+  const kind = lookUp(kindByDescription, description);
   // The operation runs on the affected member; with LXD 5.0, only `location` names this member.
   const member = resources?.['cluster_members']?.[0]?.split('/').at(-1) ?? location;
   const startedAt = Date.parse(created_at ?? '');

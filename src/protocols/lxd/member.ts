@@ -22,6 +22,8 @@ export interface MemberContext {
   readonly instances: {
     /** The last list, which is empty before the first one. */
     readonly listed: readonly Instance[];
+    /** A listed instance with its last known state. @param key `PROJECT/NAME` */
+    find(key: string): Instance | undefined;
     compareAgents(agents: ReadonlyMap<string, boolean>): void;
   };
   readonly networks: Pick<ManagedNetworks, 'all'>;
@@ -56,6 +58,8 @@ export interface MemberOptions {
 export interface SampleFaults {
   readonly refused: number;
   readonly trimmed: number;
+  /** What exceeded a limit, such as `interfaces of default/web`. */
+  readonly leftOut: readonly string[];
 }
 
 /** Whether the connection to the server failed, rather than the request. */
@@ -74,7 +78,7 @@ export class LxdMember {
   readonly routes: readonly MemberRoute[];
   /** Last known memory size of the host. Used to convert percentage limits to bytes. */
   memoryTotalBytes: number | undefined;
-  sampleFaults: SampleFaults = { refused: 0, trimmed: 0 };
+  sampleFaults: SampleFaults = { refused: 0, trimmed: 0, leftOut: [] };
   readonly #options: MemberOptions;
   /** Cached responses of this member. */
   readonly memo = new Memo();

@@ -1,3 +1,4 @@
+import { lookUp } from '../../engine/look-up.ts';
 import type { Memory } from '../../engine/memory.ts';
 import { DAY_MS } from '../../engine/units.ts';
 import { parseTimestamp } from './limits.ts';
@@ -121,7 +122,7 @@ export function longestInterval(schedule = ''): number | undefined {
 /** Returns the interval of the most frequent entry. A comma only separates entries if a space or `@` follows it. */
 function parseSchedule(schedule: string): number | undefined {
   const entries = schedule.split(/,\s+|,(?=@)/);
-  const seconds = entries.flatMap((entry) => parseCron(aliases[entry] ?? entry) ?? []);
+  const seconds = entries.flatMap((entry) => parseCron(lookUp(aliases, entry) ?? entry) ?? []);
   return seconds.length > 0 ? Math.min(...seconds) : undefined;
 }
 

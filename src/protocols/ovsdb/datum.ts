@@ -1,4 +1,5 @@
 import { SourceError } from '../../engine/errors.ts';
+import { lookUp } from '../../engine/look-up.ts';
 import { isObject } from '../json.ts';
 
 /** A column value: an atom, an optional atom, a set or a map (RFC 7047 section 5.1). UUIDs are plain strings. */
@@ -38,7 +39,7 @@ export function decodeColumnType(json: unknown): ColumnType {
 
 function decodeAtomKind(json: unknown): AtomKind {
   const type = String(isObject(json) ? json['type'] : json);
-  const kind = atomKinds[type];
+  const kind = lookUp(atomKinds, type);
   if (!kind) throw new SourceError('protocol', `the schema has the unknown type ${type}`);
   return kind;
 }

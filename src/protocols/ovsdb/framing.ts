@@ -1,5 +1,6 @@
 import { SourceError } from '../../engine/errors.ts';
-import { incrementDepth } from '../json.ts';
+import { requireAtMost } from '../../engine/size-limits.ts';
+import { incrementDepth, JsonBudget } from '../json.ts';
 
 const QUOTE = 0x22;
 const BACKSLASH = 0x5c;
@@ -11,6 +12,9 @@ const isSpace = (byte: number): boolean => byte === 0x20 || byte === 0x0a || byt
 /** Longer messages are split between rows, because parsing them at once would take several milliseconds. */
 const SPLIT_THRESHOLD_BYTES = 2 ** 18;
 
+/** What can't be split is in memory three times, and once more as objects. Larger limits allow a quarter of their size. */
+const MAX_UNSPLIT_BYTES = 2 ** 26;
+
 /**
  * Splits a byte stream into JSON values. OVSDB sends them without length or delimiter (RFC 7047 section 4), so a value
  * ends where its brackets are balanced. Scans bytes instead of text, because JSON syntax is ASCII and a chunk can end
@@ -18,6 +22,7 @@ const SPLIT_THRESHOLD_BYTES = 2 ** 18;
  */
 export class JsonFramer {
   readonly #maxBytes: number;
+  readonly #maxUnsplitBytes: number;
   /** Received chunks of the current message, without the parts that were already returned. */
   #chunks: Buffer[] = [];
   #bufferedBytes = 0;
@@ -30,6 +35,7 @@ export class JsonFramer {
   /** @param maxBytes maximum size of a value */
   constructor(maxBytes: number) {
     this.#maxBytes = maxBytes;
+    this.#maxUnsplitBytes = Math.max(MAX_UNSPLIT_BYTES, maxBytes / 4);
   }
 
   /**
@@ -76,6 +82,7 @@ export class JsonFramer {
     this.#bufferedBytes += chunk.length;
     if (this.#returnedBytes + this.#bufferedBytes > this.#maxBytes)
       throw new SourceError('too_large', `a message exceeds ${this.#maxBytes} bytes`);
+    requireAtMost(this.#bufferedBytes, this.#maxUnsplitBytes, 'bytes in one piece');
     this.#chunks.push(chunk);
   }
 
@@ -85,7 +92,7 @@ export class JsonFramer {
     this.#chunks = [];
     this.#bufferedBytes = 0;
     this.#returnedBytes = 0;
-    return parse(bytes.toString('utf8'));
+    return parse(bytes.toString('utf8'), this.#maxUnsplitBytes);
   }
 
   #takeFragment(): unknown[] {
@@ -94,7 +101,7 @@ export class JsonFramer {
     this.#chunks = [rest];
     this.#returnedBytes += buffered.length - rest.length;
     this.#bufferedBytes = rest.length;
-    return fragment === undefined ? [] : [parse(fragment)];
+    return fragment === undefined ? [] : [parse(fragment, this.#maxUnsplitBytes)];
   }
 }
 
@@ -155,10 +162,11 @@ class RowSplitter {
   }
 }
 
-function parse(text: string): unknown {
+function parse(text: string, maxBytes: number): unknown {
   try {
-    return JSON.parse(text);
+    return JsonBudget.forLongResponse(maxBytes).parse(text);
   } catch (error) {
+    if (error instanceof SourceError) throw error;
     throw new SourceError('protocol', 'a message is not JSON', { cause: error });
   }
 }

@@ -1,4 +1,5 @@
 import { SourceError } from '../../engine/errors.ts';
+import { MAX_LIST_ITEMS, requireAtMost } from '../../engine/size-limits.ts';
 import { isObject } from '../json.ts';
 import { applyDatum, type Datum, decodeDatum, defaultDatum } from './datum.ts';
 import type { Plan, RowOf, TablePlan, TableSpecs } from './tables.ts';
@@ -88,6 +89,7 @@ function applyTableUpdates(tables: Tables, plan: Plan, updates: unknown, observe
       else table.rows.delete(uuid);
       observe(name, before, after);
     }
+    requireAtMost(table.rows.size, MAX_LIST_ITEMS, `rows in the table ${name}`);
   }
 }
 

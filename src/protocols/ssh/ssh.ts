@@ -1,6 +1,7 @@
 import type { Duplex } from 'node:stream';
 import type { Client, ConnectConfig } from 'ssh2';
 import { codeOf, SourceError } from '../../engine/errors.ts';
+import { lookUp } from '../../engine/look-up.ts';
 import type { Secret } from '../secret.ts';
 
 export interface SshAccess {
@@ -91,7 +92,7 @@ const connectConfig = ({ address, host_keys, key_file, port, user }: SshAccess):
     // Only negotiates the types of the configured host keys.
     serverHostKey: host_keys.flatMap((line) => {
       const type = line.split(/\s+/)[0] as string;
-      return signatureAlgorithms[type] ?? [type];
+      return lookUp(signatureAlgorithms, type) ?? [type];
     }) as NonNullable<NonNullable<ConnectConfig['algorithms']>['serverHostKey']>,
   },
 });

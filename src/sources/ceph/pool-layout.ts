@@ -1,3 +1,4 @@
+import { lookUp } from '../../engine/look-up.ts';
 import type { Pool, Redundancy } from '../../protocols/ceph/manager/pools.ts';
 import type { CrushRule } from '../../protocols/ceph-monitor/answers/crush-map.ts';
 import type { CephConfig } from './config.ts';
@@ -37,7 +38,7 @@ export function resolveLayout(
   { pools, pool_defaults: defaults }: Pick<CephConfig, 'pools' | 'pool_defaults'>,
   reported?: PoolLayout,
 ): PoolLayout {
-  const settings = pools[name] ?? {};
+  const settings = lookUp(pools, name) ?? {};
   // A rule from the CRUSH map is complete, so defaults do not apply.
   const placement: Omit<PoolLayout, 'size' | 'minSize'> =
     reported?.rule === undefined
@@ -65,7 +66,7 @@ export function knownLayout(
   { pools, pool_defaults: defaults }: Pick<CephConfig, 'pools' | 'pool_defaults'>,
   reported?: PoolLayout,
 ): PoolLayout {
-  const settings = pools[pool.name] ?? {};
+  const settings = lookUp(pools, pool.name) ?? {};
   const { redundancy } = pool;
   // `pool_defaults` may be meant for replicated pools. No erasure coded pool works with fewer chunks than its data.
   const fitsPool = redundancy?.kind !== 'erasure' || (defaults.min_size ?? 0) >= redundancy.data;

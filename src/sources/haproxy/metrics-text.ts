@@ -1,4 +1,5 @@
 import { SourceError } from '../../engine/errors.ts';
+import { MAX_LIST_ITEMS, requireAtMost } from '../../engine/size-limits.ts';
 import { parseSamples, type Samples } from '../../protocols/ceph/manager/samples.ts';
 import type { HaproxyRow, HaproxyStatus } from '../../protocols/control/haproxy-status.ts';
 import { columnFamilies, processFamilies } from './families.ts';
@@ -43,6 +44,7 @@ export async function readMetricsText(text: string): Promise<HaproxyStatus> {
       const key = JSON.stringify([kind, proxy, server]);
       const row = rows.get(key) ?? { kind, proxy, name: server, numbers: new Map(), status: '' };
       rows.set(key, row);
+      requireAtMost(rows.size, MAX_LIST_ITEMS, 'proxies and servers');
       if (column !== STATUS) row.numbers.set(column + code, Math.round(value / factor));
       else if (state === undefined) throw new SourceError('unsupported', 'HAProxy 2.4 or later is needed');
       else if (value === 1) row.status = state;

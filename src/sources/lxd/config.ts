@@ -2,6 +2,7 @@ import * as z from 'zod';
 import { checkAccess } from '../../config/http-access.ts';
 import { hasCredentials, lxdAccessKeys } from '../../config/lxd-access.ts';
 import type { TargetSettings } from '../../engine/source.ts';
+import type { SeriesLimitSettings } from '../../engine/text/series-limit.ts';
 import { type ServerName, serverTitles } from '../../protocols/lxd/api.ts';
 
 const path = (help: string) => z.string().min(1).describe(help);
@@ -58,4 +59,4 @@ export const serverConfig = (server: ServerName) =>
     })
     .describe(`${serverTitles[server]}: the cluster, its instances, storage pools, projects and the hosts’ links.`);
 
-export type LxdConfig = z.output<ReturnType<typeof serverConfig>> & TargetSettings;
+export type LxdConfig = z.output<ReturnType<typeof serverConfig>> & TargetSettings & SeriesLimitSettings;

@@ -2,6 +2,7 @@ import { loadHttpOptions } from '../../config/http-access.ts';
 import type { SourceProfile } from '../../engine/cluster-part.ts';
 import { SourceError } from '../../engine/errors.ts';
 import type { Emit, Metric } from '../../engine/metric.ts';
+import { plainText } from '../../engine/plain-text.ts';
 import {
   type Collector,
   type DiscoveredAddress,
@@ -37,9 +38,13 @@ import { warnings } from './collectors/warnings.ts';
 import { type LxdConfig, serverConfig } from './config.ts';
 import type { LxdFacts } from './facts.ts';
 
+const MAX_NAMED = 5;
+
 /** Warns about dropped and changed samples of a member's native metrics. */
-function describeSampleFaults({ sampleFaults: { refused, trimmed } }: LxdMember): readonly string[] {
+function describeSampleFaults({ sampleFaults: { leftOut, refused, trimmed } }: LxdMember): readonly string[] {
+  const more = leftOut.length > MAX_NAMED ? `, and ${leftOut.length - MAX_NAMED} more` : '';
   return [
+    ...(leftOut.length > 0 ? [`too many to expose: ${plainText(leftOut.slice(0, MAX_NAMED).join(', '))}${more}`] : []),
     ...(refused > 0 ? [`${refused} lines of /1.0/metrics were dropped: see the runbook RackwatchSamplesRefused`] : []),
     ...(trimmed > 0 ? [`${trimmed} samples of /1.0/metrics have an unknown label, which rackwatch removes`] : []),
   ];

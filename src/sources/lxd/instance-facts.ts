@@ -76,6 +76,8 @@ export interface InstanceFacts {
   readonly parentBridges?: readonly string[];
   /** Set if the addresses in `nics` come from the instance itself: a container, or a virtual machine with an agent. */
   readonly reportsAddresses?: true;
+  /** It has too many interfaces, addresses or devices for rackwatch to keep all of its addresses. */
+  readonly hasMoreAddresses?: true;
   /** How much older its addresses are than the other facts. Absent if they were just read. */
   readonly stateAgeMs?: number;
   readonly nics: readonly NicFacts[];

@@ -1,6 +1,7 @@
 import * as z from 'zod';
 import { checkAccess, identityKeys, loadHttpOptions, passwordKeys, serverTrustKeys } from '../../config/http-access.ts';
 import { webUrl } from '../../config/web-url.ts';
+import { requireFewLines } from '../../engine/size-limits.ts';
 import { type Collector, defineSource } from '../../engine/source.ts';
 import { SteadyCounter } from '../../engine/steady-counter.ts';
 import { HttpClient } from '../../protocols/http/client.ts';
@@ -46,6 +47,7 @@ const hosts: Collector<NodeClient, NodeFacts> = {
   async collect({ client: { cpuTime, http, url }, clock, memory, reportUnread, signal }) {
     const response = await http.request({ url, path: url.path === '/' ? '/metrics' : url.path, signal });
     requireOk(response);
+    requireFewLines(response.body);
     const page = findHostPage(response.body);
     if (!page) throw notMetricsError(response.body, 'node_exporter');
     const facts = withSteadyCpuTime(readHost(page, { clock, memory, reportUnread }), cpuTime);

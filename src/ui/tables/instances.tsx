@@ -28,7 +28,8 @@ export interface InstanceRow {
 
 function reasonOf(instance: InstanceFacts): string | undefined {
   if (!isRunning(instance)) return instance.state === 'unknown' ? undefined : 'not running';
-  return instance.kind === 'virtual-machine' && !instance.reportsAddresses ? 'needs an agent' : undefined;
+  const hasAgent = instance.reportsAddresses ?? instance.hasMoreAddresses;
+  return instance.kind === 'virtual-machine' && !hasAgent ? 'needs an agent' : undefined;
 }
 
 /** The usage of its root disk is then that of the block volume. */

@@ -101,7 +101,7 @@ test('a finished family keeps its text while later ones are written', () => {
   const metric = gauge('sample_length', { help: 'Length.', labels: ['text'] });
   const render = (...texts: string[]) => {
     const buffer = new SampleBuffer();
-    for (const text of texts) buffer.emit(metric, { text }, 1);
+    for (const text of texts) buffer.family(metric).add(`sample_length{text="${text}"}`, '1');
     return buffer.seal().get(metric.name)?.chunks ?? [];
   };
   // A line that is longer than a chunk ends the first chunk.

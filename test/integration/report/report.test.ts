@@ -129,6 +129,16 @@ test('the page and the command say the same, and change nothing', () => {
   expect([toReportResponse(serving.report()), listStateFolder(serving.stateFile)]).toEqual([response, files]);
 });
 
+test('the API lists each existing instance, and at most 200 deleted ones', () => {
+  const named = (prefix: string) => Array.from({ length: 250 }, (_, index) => instance(`${prefix}${index}`, 'a'));
+  const serving = new Serving()
+    .pass(5, lxd({ instances: [...named('job'), ...named('web')] }))
+    .pass(5, lxd({ instances: named('web') }));
+  const { uptime, uptimeLeftOut } = toReportResponse(serving.report());
+  const count = (prefix: string) => uptime.filter(({ name }) => name.includes(prefix)).length;
+  expect([count('web'), count('job'), uptimeLeftOut]).toEqual([250, 200, 50]);
+});
+
 test('`report` asks the running rackwatch', async () => {
   const { scrapeUntil, server } = await watchRack('lxd');
   const url = await server.listen({ host: '127.0.0.1', port: 0 });

@@ -1,4 +1,5 @@
 import type { FactsView } from '../../../engine/insight.ts';
+import { lookUp } from '../../../engine/look-up.ts';
 import {
   type InstanceFacts,
   lxdFacts,
@@ -153,7 +154,7 @@ const placementRules: readonly (readonly [PlacementRule, PlacementTest])[] = [
     'architecture',
     ({ architecture: required }) =>
       ({ architecture: native }) =>
-        !required || !native || required === native || (personalities[native]?.includes(required) ?? false),
+        !required || !native || required === native || (lookUp(personalities, native)?.includes(required) ?? false),
   ],
   [
     'scheduler',

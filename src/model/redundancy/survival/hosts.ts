@@ -1,4 +1,5 @@
 import type { FactsView } from '../../../engine/insight.ts';
+import { lookUp } from '../../../engine/look-up.ts';
 import type { InstanceFacts } from '../../../sources/lxd/facts.ts';
 import { isRunning } from '../../cluster-view.ts';
 import {
@@ -54,7 +55,7 @@ export function createLocator(facts: FactsView, configured: ServerMembers): Loca
       onMember(memberAt(at)) ?? inInstance(onlyInstance(instancesByAddress(facts).get(hostOf(at))));
     return (
       (project ? inInstance(instancesByName(facts).get(instanceName({ project, name }))) : undefined) ??
-      onMember(member || configured[name]) ??
+      onMember(member || lookUp(configured, name)) ??
       onMember(membersByName(facts).has(name) ? name : undefined) ??
       inInstance(onlyInstance(instancesByShortName(facts).get(shortName(name)))) ??
       onMember(members.get(shortName(name))) ??

@@ -1,6 +1,7 @@
 import { isIPv6 } from 'node:net';
 import { stripBrackets } from '../../../engine/brackets.ts';
 import type { FactsView } from '../../../engine/insight.ts';
+import { lookUp } from '../../../engine/look-up.ts';
 import { lxdFacts } from '../../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../../sources/ovn/facts.ts';
 import { knownList } from '../../known-list.ts';
@@ -19,7 +20,7 @@ export function createMemberLookup(
   configured: ServerMembers,
 ): (server: string) => string | undefined {
   const members = membersByAddress(facts);
-  return (server) => configured[server] ?? configured[hostOf(server)] ?? members.get(hostOf(server));
+  return (server) => lookUp(configured, server) ?? lookUp(configured, hostOf(server)) ?? members.get(hostOf(server));
 }
 
 /** The value is undefined if several members have the address. */

@@ -18,7 +18,7 @@ export function instancesNotVerified(facts: FactsView): readonly NotVerified[] {
       isRunning(instance) &&
       instance.kind === 'virtual-machine' &&
       (machinesWithoutAgent(facts).has(instanceName(instance)) ||
-        (instance.nics.length > 0 && !instance.reportsAddresses)),
+        (instance.nics.length > 0 && !instance.reportsAddresses && !instance.hasMoreAddresses)),
   );
   const withoutAgent = {
     source,

@@ -1,3 +1,4 @@
+import { lookUp } from '../../../engine/look-up.ts';
 import { entriesIn, numberIn, objectIn, objectsIn, requireObject, textIn } from '../../json.ts';
 
 const statuses: Readonly<Record<string, 'ok' | 'warn' | 'error'>> = {
@@ -12,7 +13,7 @@ const MAX_DETAILS_PER_CHECK = 50;
 export function decodeHealth(answer: unknown) {
   const health = requireObject(answer, 'health');
   return {
-    status: statuses[textIn(health, 'status') ?? ''],
+    status: lookUp(statuses, textIn(health, 'status') ?? ''),
     checks: entriesIn(health, 'checks').map(([name, check]) => ({
       /** Ceph's code, such as `OSD_DOWN`. */
       name,

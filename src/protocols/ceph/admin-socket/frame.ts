@@ -1,4 +1,5 @@
 import { SourceError } from '../../../engine/errors.ts';
+import { parseJson } from '../../json.ts';
 
 /** The largest response, `perf schema`, is about 90 kB. */
 const MAX_ANSWER_BYTES = 16 * 1024 * 1024;
@@ -21,8 +22,9 @@ export function parseAnswer(text: string): unknown {
     throw new SourceError('unsupported', text === '' ? 'empty response' : (text.split('\n', 1)[0] as string));
   }
   try {
-    return JSON.parse(text);
+    return parseJson(text);
   } catch (cause) {
+    if (cause instanceof SourceError) throw cause;
     throw new SourceError('protocol', 'the response is not JSON', { cause });
   }
 }

@@ -1,5 +1,6 @@
 import { isAscii } from 'node:buffer';
 import { yieldIfNeeded } from '../../../engine/event-loop.ts';
+import { MAX_LINES, requireAtMost } from '../../../engine/size-limits.ts';
 import { wantedSections } from './sections.ts';
 
 export interface Sample {
@@ -21,14 +22,19 @@ const labelPattern = /\s*([^=\s]+)="((?:[^"\\]|\\.)*)",?/gsy;
  * Reads the samples of selected families from the Prometheus text format. Ignores invalid lines. Also ignores HELP and
  * TYPE lines, because managers repeat them with wrong types. The samples of a family need not be adjacent.
  * https://prometheus.io/docs/instrumenting/exposition_formats/#text-format-details
+ * @throws SourceError `too_large`
  */
 export async function parseSamples(body: Buffer, isWanted: (family: string) => boolean): Promise<Samples> {
   const families = new Map<string, Sample[]>();
   // The text is usually ASCII, and `latin1` decodes twice as fast.
   const encoding = isAscii(body) ? 'latin1' : 'utf8';
   const readLine = createLineReader();
+  let lineCount = 0;
   for (const { start, end } of wantedSections(body, isWanted)) {
-    for (const [i, line] of body.toString(encoding, start, end).split('\n').entries()) {
+    const lines = body.toString(encoding, start, end).split('\n', MAX_LINES + 1);
+    lineCount += lines.length;
+    requireAtMost(lineCount, MAX_LINES, 'lines that rackwatch needs');
+    for (const [i, line] of lines.entries()) {
       if (i % LINES_PER_YIELD === 0) await yieldIfNeeded();
       const [family, sample] = readLine(line);
       if (!sample || !isWanted(family)) continue;

@@ -1,3 +1,4 @@
+import { lookUp } from '../../../engine/look-up.ts';
 import type { Maintenance } from '../maintenance.ts';
 import { isOrdinaryWork, type LifecycleEvent, type LxdEvent } from './event.ts';
 import type { Failure } from './failure.ts';
@@ -135,7 +136,7 @@ export class Journal {
       this.recentEvents = [{ at, action, subject }, ...this.recentEvents].slice(0, MAX_RECENT_EVENTS);
     this.#addChange(event);
     this.countsByAction.set(action, (this.countsByAction.get(action) ?? 0) + 1);
-    const field = timeFieldByAction[action];
+    const field = lookUp(timeFieldByAction, action);
     if (field && member !== undefined) this.#update(member, { [field]: at });
     if (!instance) return;
     this.projectsWithEvents.add(instance.project);

@@ -1,5 +1,6 @@
 import type { Clock } from '../../../engine/clock.ts';
 import { codeOf } from '../../../engine/errors.ts';
+import { lookUp } from '../../../engine/look-up.ts';
 import { clockOffsetSeconds } from '../../../protocols/clock-offset.ts';
 import { objectIn } from '../../../protocols/json.ts';
 import { RedfishConnection, type RedfishOptions } from '../../../protocols/redfish/connection.ts';
@@ -133,10 +134,11 @@ export class RedfishBmc implements Bmc {
     const { chassis, systems } = await this.#readTree(signal, ['chassis', 'systems'], reportItemError);
     const lowerCaseOf = (resource: Resource, key: string) => textOf(resource, key)?.toLowerCase() ?? '';
     const isPowerOn = systems
-      .map((system) => isOnByPowerState[lowerCaseOf(system, 'PowerState')])
+      .map((system) => lookUp(isOnByPowerState, lowerCaseOf(system, 'PowerState')))
       .find((state) => state !== undefined);
     const intrusions = chassis.flatMap(
-      (tree) => isIntrudedByState[lowerCaseOf(objectIn(tree.chassis, 'PhysicalSecurity'), 'IntrusionSensor')] ?? [],
+      (tree) =>
+        lookUp(isIntrudedByState, lowerCaseOf(objectIn(tree.chassis, 'PhysicalSecurity'), 'IntrusionSensor')) ?? [],
     );
     return {
       ...(isPowerOn === undefined ? {} : { isPowerOn }),

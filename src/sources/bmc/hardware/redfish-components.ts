@@ -1,3 +1,4 @@
+import { lookUp } from '../../../engine/look-up.ts';
 import { describeBay, serialOf } from '../../../protocols/drive.ts';
 import { isObject, objectIn, objectsIn } from '../../../protocols/json.ts';
 import { isExpanded } from '../../../protocols/redfish/reader.ts';
@@ -196,7 +197,7 @@ const healthByDimmStatus: Readonly<Record<string, Health>> = {
 function dimmHealthOf(module: Resource): Health | undefined {
   const { Hp, Hpe } = objectIn(module, 'Oem');
   const oem = [Hpe, Hp].find(isObject) ?? {};
-  return healthByDimmStatus[textOf(oem, 'DIMMStatus') ?? ''];
+  return lookUp(healthByDimmStatus, textOf(oem, 'DIMMStatus') ?? '');
 }
 
 function healthProperty(resource: Resource, health: Health | undefined): Pick<Component, 'health'> {

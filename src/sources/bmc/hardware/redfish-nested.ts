@@ -1,3 +1,4 @@
+import { lookUp } from '../../../engine/look-up.ts';
 import { isObject, objectIn, objectsIn } from '../../../protocols/json.ts';
 import { healthOf, healths, idOf, pathOf, type Resource, textOf } from '../../../protocols/redfish/resource.ts';
 import type { Component, ComponentHealth, ComponentKind } from './hardware.ts';
@@ -49,14 +50,14 @@ export function findBatteries(resource: Resource): Component[] {
     .filter(isObject)
     .flatMap((oem) => [...objectsIn(oem, 'SmartStorageBattery'), ...objectsIn(oem, 'Battery')]);
   const dellBattery = isObject(Dell) ? objectIn(Dell, 'DellControllerBattery') : {};
-  const dellHealth = healthByStatus[textOf(dellBattery, 'PrimaryStatus')?.toLowerCase() ?? ''];
+  const dellHealth = lookUp(healthByStatus, textOf(dellBattery, 'PrimaryStatus')?.toLowerCase() ?? '');
   const dellName = textOf(dellBattery, 'Name') ?? 'Battery';
   return [
     ...hpeBatteries.flatMap((battery, index): Component[] => {
       const condition =
         textOf(battery, 'Present') === 'No'
           ? 'absent'
-          : healthByStatus[textOf(battery, 'Condition')?.toLowerCase() ?? ''];
+          : lookUp(healthByStatus, textOf(battery, 'Condition')?.toLowerCase() ?? '');
       const health = healthOf(battery) ?? condition;
       const name = textOf(battery, 'Name', 'Model', 'ProductName') ?? 'Smart Storage Battery';
       return health ? [{ kind: 'battery', name, id: `${parentId}.${index + 1}`, health }] : [];

@@ -1,3 +1,4 @@
+import { lookUp } from '../../../engine/look-up.ts';
 import { objectIn, objectsIn } from '../../../protocols/json.ts';
 import {
   entryKeyOf,
@@ -135,7 +136,7 @@ function sensorsOfNewerModel({ fans, sensors }: ChassisTree): SensorReport[] {
 
 /** Some Sensor resources have no ReadingType, only units (UCUM). */
 function typeOf(sensor: Resource): SensorType | undefined {
-  const type = textOf(sensor, 'ReadingType') ?? readingTypeByUnit[textOf(sensor, 'ReadingUnits') ?? ''] ?? '';
+  const type = textOf(sensor, 'ReadingType') ?? lookUp(readingTypeByUnit, textOf(sensor, 'ReadingUnits') ?? '') ?? '';
   const isFan = textOf(sensor, 'PhysicalContext') === 'Fan' || /\bfan/i.test(textOf(sensor, 'Name') ?? '');
   if (type === 'Percent' && !isFan) return percentageType;
   return (readingTypes as Readonly<Record<string, SensorType>>)[type];
@@ -177,7 +178,7 @@ function toReport(
   fallbackNumber: string,
 ): SensorReport {
   const thresholds = isAbsent(entry) ? {} : thresholdsOf(entry, quantity, factor);
-  const reportedHealth = stateByHealth[(kind === 'fan' ? unitHealthOf(entry) : healthOf(entry)) ?? ''];
+  const reportedHealth = lookUp(stateByHealth, (kind === 'fan' ? unitHealthOf(entry) : healthOf(entry)) ?? '');
   const health = isFalseWarning(kind, reportedHealth, reading, thresholds) ? 'ok' : reportedHealth;
   const number = numberOf(entry, 'SensorNumber') ?? numberOf(entry, 'Number');
   return {

@@ -5,14 +5,14 @@ import type { Instance } from '../../../protocols/lxd/api.ts';
 /* The server reports every device of an instance, so the same bytes appear once for each layer that they pass. */
 
 /** The names that Linux, systemd, FreeBSD, macOS and Windows give to network cards. */
-const usualNicName = /^((eth|ib|vtnet|en)\d+|en[a-zA-Z][\da-f]\w*|Ethernet( [\w ]+)?)$/;
+export const usualNicName = /^((eth|ib|vtnet|en)\d+|en[a-zA-Z][\da-f]\w*|Ethernet( [\w ]+)?)$/;
 
 /** Loopback, bridges, bonds, VLANs, tunnels and the interfaces of nested guests. */
 const usualInnerName =
   /^(lo\d*$|Loopback|br[-\d]|bond|docker|podman|veth|virbr|vnet|lxc|lxdbr|incusbr|cni|flannel|cali|cilium|kube|vxlan|vlan|tun|tap|wg|zt|tailscale|vrrp)|\.\d+$/;
 
 /** The name of each network device of an instance in its guest, or undefined where the guest chooses it. */
-function listNicNames({ expanded_config: config, expanded_devices: devices }: Instance) {
+export function listNicNames({ expanded_config: config, expanded_devices: devices }: Instance) {
   const nics = Object.entries(devices ?? {}).filter(([, settings]) => settings['type'] === 'nic');
   return nics.map(([device, settings]) => settings['name'] ?? config?.[`volatile.${device}.name`]);
 }
@@ -34,6 +34,9 @@ const neverCounted = /^((s|h|v|xv)d[a-z]+\d+$|z?ram\d)|\dp\d+$/;
 /** Devices that pass their operations on to a disk. The server gives no name to the hidden paths of an NVMe disk. */
 const stacked = /^(dm-|loop|drbd|bcache|nvme\d+c\d|$)/;
 const raidArray = /^md[\d_]/;
+
+/** Whether `countDiskBytes` needs the device, even if the instance has real disks. */
+export const isCountedDisk = (device: string): boolean => !neverCounted.test(device) && !stacked.test(device);
 
 /** The bytes that an instance has read or written, from the increase of each of its block devices. */
 export function countDiskBytes(increases: Readings): number {

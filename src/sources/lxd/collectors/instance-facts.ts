@@ -43,6 +43,7 @@ export function readInstanceFacts(
       configUnknown: instance.expanded_config ? undefined : true,
       lastUsedAt: parseTimestamp(instance.last_used_at),
       reportsAddresses: reportsAddresses(instance),
+      hasMoreAddresses: hasMoreAddresses(instance),
       stateAgeMs: instance.stateAgeMs,
       innerAddresses: readInnerAddresses(instance, nics),
       proxies: unlessEmpty(readProxies(instance)),
@@ -103,8 +104,10 @@ const isNeverStarted = ({ expanded_config: config, last_used_at: startedAt, stat
   config?.['volatile.last_state.power'] === undefined;
 
 /** Without an agent, the server reports no processes, and guesses the addresses from leases and neighbour entries. */
-const reportsAddresses = ({ state }: Instance): true | undefined =>
-  (state?.network && (state.processes ?? 0) > 0) || undefined;
+const reportsAddresses = (instance: Instance): true | undefined =>
+  (instance.state?.network && (instance.state.processes ?? 0) > 0 && !hasMoreAddresses(instance)) || undefined;
+
+const hasMoreAddresses = ({ hasMoreDevices, state }: Instance) => hasMoreDevices ?? state?.hasMoreInterfaces;
 
 function readNics(instance: Instance): NicFacts[] {
   const config = instance.expanded_config;

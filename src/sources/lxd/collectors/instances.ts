@@ -1,10 +1,12 @@
-import { codeOf } from '../../../engine/errors.ts';
+import { codeOf, SourceError } from '../../../engine/errors.ts';
 import { yieldIfNeeded } from '../../../engine/event-loop.ts';
 import { merge } from '../../../engine/merge.ts';
 import { type Emit, emitKnown, emitState, gauge, info } from '../../../engine/metric.ts';
+import type { CollectInput } from '../../../engine/source.ts';
 import type { Instance, Project, ServerInfo } from '../../../protocols/lxd/api.ts';
 import type { LxdCluster } from '../../../protocols/lxd/cluster.ts';
 import type { InstanceStops } from '../../../protocols/lxd/events/instance-stops.ts';
+import { MAX_ADDRESSES, MAX_DEVICES, MAX_INTERFACES } from '../../../protocols/lxd/instance-limits.ts';
 import { parseBoolean, parseBytes, parseTimestamp } from '../../../protocols/lxd/limits.ts';
 import { newestCreatedAt, snapshotDeadline } from '../../../protocols/lxd/snapshot-schedule.ts';
 import { type InstanceFacts, knownFacts } from '../facts.ts';
@@ -109,6 +111,7 @@ export const instances: ClusterCollector = {
     const configs = new Map(listedInstances.map((instance) => [keyOf(instance), instance.expanded_config ?? {}]));
     schedules.update(configs, clock.now() / 1000, memory);
     for (const instance of listedInstances) {
+      reportLeftOut(instance, reportItemError);
       try {
         const listed = readInstanceFacts(instance, serverName, (name) => client.memoryTotalBytes(name), client.server);
         const previous = previousFacts.get(client)?.get(keyOf(instance));
@@ -147,6 +150,22 @@ export const instances: ClusterCollector = {
     };
   },
 };
+
+function reportLeftOut(instance: Instance, report: CollectInput<LxdCluster>['reportItemError']): void {
+  const tooLarge = (excess: string) => new SourceError('too_large', `the instance has more than ${excess}`);
+  if (instance.hasMoreDevices)
+    report(`devices of instance ${keyOf(instance)}`, tooLarge(`${MAX_DEVICES} devices`), [
+      'disks',
+      'attachments',
+      'readOnlyDisks',
+    ]);
+  if (instance.state?.hasMoreInterfaces)
+    report(
+      `addresses of instance ${keyOf(instance)}`,
+      tooLarge(`${MAX_INTERFACES} interfaces or ${MAX_ADDRESSES} addresses`),
+      [],
+    );
+}
 
 /**
  * Detects a restricted client, for which the list of projects may be incomplete. True if the project `default`, which

@@ -98,6 +98,9 @@ export function readInstanceCpuSeconds(text: Buffer, metricPrefix: string): Read
 const ignoredTypes = new RegExp(`^(${IGNORED_FILESYSTEM_TYPES})$`);
 const ignoredDevices = new RegExp(`^(${IGNORED_FILESYSTEM_DEVICES})$`);
 
+export const isIgnoredFilesystem = (type = '', device = ''): boolean =>
+  ignoredTypes.test(type) || ignoredDevices.test(device);
+
 /**
  * File systems of running instances, from `/1.0/metrics` of their member. Omits those of a whole dir or btrfs pool,
  * which LXD reports for a root disk with an empty `device`, and again for each volume of that pool with its name.
@@ -111,10 +114,7 @@ export function readInstanceFilesystems(text: Buffer, metricPrefix: string): Dis
   return [...sizes].flatMap(([key, sample]) => {
     const { labels, name, project, value: sizeBytes } = sample;
     const free = available.get(key)?.value;
-    const isIgnored =
-      ignoredTypes.test(labels.get('fstype') ?? '') ||
-      ignoredDevices.test(labels.get('device') ?? '') ||
-      pools.has(identify(sample));
+    const isIgnored = isIgnoredFilesystem(labels.get('fstype'), labels.get('device')) || pools.has(identify(sample));
     if (free === undefined || sizeBytes === 0 || isIgnored) return [];
     const mountOrDevice = labels.get('mountpoint') ?? '';
     const usedBytes = Math.max(0, sizeBytes - free);

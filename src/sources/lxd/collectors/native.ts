@@ -17,6 +17,7 @@ import type { LxdConfig } from '../config.ts';
 import { knownFacts, type MemoryFacts, type ProcessCount } from '../facts.ts';
 import type { DiskFacts } from '../limit-facts.ts';
 import { itemTimeoutMs, type MemberCollector } from './collector.ts';
+import type { LeftOut } from './instance-tally.ts';
 import {
   listWithoutMemoryCgroup,
   readAgents,
@@ -27,9 +28,10 @@ import {
   repairDeviceNames,
 } from './native-facts.ts';
 import { allowedLabelsOf, type FamilyScope, type NativeRules, scopeOfFamily } from './native-families.ts';
+import { limitPage, maxInstanceLines } from './native-limits.ts';
 import { ReadRates } from './read-rates.ts';
 import { UsageMeter } from './usage-meter.ts';
-import { readUsage, type UsageReadings } from './usage-readings.ts';
+import { forgetIncomplete, readUsage, type UsageReadings } from './usage-readings.ts';
 
 const impossibleSamples = gauge('rackwatch_impossible_samples', {
   help: 'Samples of `/1.0/metrics` that were dropped in the last collection because their value was impossible.',
@@ -37,7 +39,7 @@ const impossibleSamples = gauge('rackwatch_impossible_samples', {
 });
 
 const refusedSamples = gauge('rackwatch_refused_samples', {
-  help: 'Lines of `/1.0/metrics` that were dropped in the last collection because they were invalid.',
+  help: 'Lines of `/1.0/metrics` that were dropped in the last collection because they were invalid or over a limit.',
   labels: ['source', 'member'],
 });
 
@@ -67,7 +69,9 @@ export const native: MemberCollector = {
     emit(impossibleSamples, labels, relay.impossible);
     emit(refusedSamples, labels, relay.refused);
     emit(trimmedSamples, labels, relay.trimmed);
-    client.sampleFaults = { refused: relay.refused, trimmed: relay.trimmed };
+    const leftOut = relay.leftOut.map(({ instance, kind }) => `${kind} of ${instance}`);
+    client.sampleFaults = { refused: relay.refused, trimmed: relay.trimmed, leftOut };
+    reportShortLists(relay.leftOut, input);
     return {
       filesystems: relay.filesystems,
       withoutAgent: [...relay.agents.keys()].filter((name) => !relay.agents.get(name)),
@@ -77,6 +81,14 @@ export const native: MemberCollector = {
     };
   },
 };
+
+/** The counters of a cut instance have no value, but a missing entry in a list would count as deleted. */
+function reportShortLists(leftOut: readonly LeftOut[], { reportUnread }: CollectInput<LxdMember, LxdConfig>): void {
+  for (const { affectsFacts, instance, kind } of leftOut) {
+    if (kind === 'samples') reportUnread(`samples of ${instance}`);
+    if (kind === 'file systems' && affectsFacts) reportUnread(`file systems of ${instance}`, ['filesystems']);
+  }
+}
 
 async function relayAll(input: CollectInput<LxdMember, LxdConfig>, relay: NativeRelay): Promise<void> {
   const { client, signal } = input;
@@ -98,11 +110,13 @@ function measureUsage(input: CollectInput<LxdMember, LxdConfig>, relay: NativeRe
   const meters = metersByMember.get(client) ?? createMeters();
   metersByMember.set(client, meters);
   const listed = client.cluster.instances.listed.filter((instance) => client.hosts(instance));
+  forgetIncomplete(relay.usage, relay.leftOut);
   const { instanceUsage, instancesCpuSeconds } = meters.usage.update(relay.usage, listed);
+  const hasAllCpus = !relay.leftOut.some(({ kind }) => kind === 'CPUs' || kind === 'samples');
   meters.reads.update(instanceUsage, clock.monotonic());
   return {
     instanceUsage,
-    ...knownFacts({ instancesCpuSeconds }),
+    ...knownFacts({ instancesCpuSeconds: hasAllCpus ? instancesCpuSeconds : undefined }),
     memoryWithoutCache: relay.memory.map((memory) =>
       merge(memory, { readBytesPerSecond: meters.reads.of(`${memory.project}/${memory.name}`) }),
     ),
@@ -146,7 +160,9 @@ class NativeRelay {
   readonly usage = new Map<string, UsageReadings>();
   readonly cpuSeconds = new Map<string, number>();
   readonly filesystems: DiskFacts[] = [];
+  readonly leftOut: LeftOut[] = [];
   hostPage: Buffer | undefined;
+  #instanceLines = 0;
   readonly #input: CollectInput<LxdMember, LxdConfig>;
 
   constructor(input: CollectInput<LxdMember, LxdConfig>) {
@@ -156,8 +172,8 @@ class NativeRelay {
   async forward(signal: AbortSignal, project?: string): Promise<void> {
     const { client, family } = this.#input;
     const { cluster, name: member } = client;
-    const text = repairDeviceNames(await client.metrics(signal, project));
     const prefix = `${cluster.server}_`;
+    const text = await this.#read(prefix, signal, project);
     const isNative = (name: string) => name.startsWith(prefix);
     const rules: NativeRules = {
       prefix,
@@ -188,7 +204,24 @@ class NativeRelay {
       this.hostPage = findHostPage(text);
     }
     // Only samples of instances have another label before `project`.
-    this.hasInstances ||= text.includes('",project="');
+    this.hasInstances ||= text.includes('",project="') || this.leftOut.length > 0;
+    this.#readFacts(text, prefix);
+  }
+
+  async #read(prefix: string, signal: AbortSignal, project: string | undefined): Promise<Buffer> {
+    const { client, config } = this.#input;
+    const page = await limitPage(repairDeviceNames(await client.metrics(signal, project)), {
+      prefix,
+      maxLines: maxInstanceLines(config.max_series) - this.#instanceLines,
+      findInstance: (key) => client.cluster.instances.find(key),
+    });
+    this.#instanceLines += page.instanceLines;
+    this.refused += page.droppedLines;
+    this.leftOut.push(...page.leftOut);
+    return page.text;
+  }
+
+  #readFacts(text: Buffer, prefix: string): void {
     const agents = readAgents(text, prefix);
     for (const [name, hasAgent] of agents) this.agents.set(name, hasAgent);
     this.withoutMemoryCgroup.push(...listWithoutMemoryCgroup(text, prefix));
@@ -197,7 +230,7 @@ class NativeRelay {
     for (const [name, readings] of readUsage(text, prefix, agents, memory)) this.usage.set(name, readings);
     for (const [name, seconds] of readInstanceCpuSeconds(text, prefix)) this.cpuSeconds.set(name, seconds);
     this.processCounts.push(...readProcessCounts(text, prefix));
-    this.filesystems.push(...readInstanceFilesystems(text, prefix));
+    for (const filesystem of readInstanceFilesystems(text, prefix)) this.filesystems.push(filesystem);
   }
 
   /** Returns the number of invalid lines. */

@@ -1,6 +1,7 @@
 import { readFamily } from '../../../engine/text/read-family.ts';
 import type { MemoryFacts } from '../instance-facts.ts';
 import { IDLE_CPU_MODES } from '../native-values.ts';
+import type { LeftOut } from './instance-tally.ts';
 import { readUnavailableMemory } from './native-facts.ts';
 
 /** What `/1.0/metrics` says about the usage of one instance. The counters are by CPU and mode, or by device. */
@@ -61,6 +62,16 @@ export function readUsage(
     for (const [id, readings] of withoutMemory) readings.memoryBytes = unavailable.get(id);
   }
   return usage;
+}
+
+/** A total with a missing summand is unknown. */
+export function forgetIncomplete(usage: ReadonlyMap<string, UsageReadings>, leftOut: readonly LeftOut[]): void {
+  for (const { affectsFacts, instance, kind } of leftOut) {
+    const readings = usage.get(instance);
+    if (!readings || !affectsFacts) continue;
+    if (kind === 'interfaces') for (const counters of [readings.received, readings.sent]) counters.clear();
+    if (kind === 'disks') for (const counters of [readings.read, readings.written]) counters.clear();
+  }
 }
 
 const emptyReadings = (project: string, name: string, isFromQemu: boolean): UsageReadings => ({
