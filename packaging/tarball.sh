@@ -36,7 +36,7 @@ find "$tree/node_modules" -type f -executable -exec chmod -x {} +
 
 install -D "$node" "$tree/node/node"
 install -m 644 "$licence" "$tree/node/LICENSE"
-for program in bin/rackwatch bin/rackwatch-reboot libexec/healthy; do install -D packaging/launcher.sh "$tree/$program"; done
+for program in bin/rackwatch bin/rackwatch-reboot libexec/{healthy,can-serve}; do install -D packaging/launcher.sh "$tree/$program"; done
 cp -r packaging/systemd "$tree/"
 # Fails if that Node is too old.
 [ "$architecture" != "$(architecture_of "$BASH")" ] || "$tree/bin/rackwatch" version >/dev/null

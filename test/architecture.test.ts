@@ -117,6 +117,7 @@ const layers: Readonly<Record<string, readonly string[] | 'all earlier'>> = {
   http: ['engine', 'protocols', 'config', 'checks', 'archive', 'preflight', 'verdict', 'report', 'app.ts', 'ui'],
   cli: 'all earlier',
   'main.ts': ['cli'],
+  'can-serve.ts': ['cli'],
   'healthy.ts': [],
   // Last, so that nothing can import the only code that changes a cluster. It gets no credentials of rackwatch.
   reboot: [

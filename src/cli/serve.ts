@@ -34,7 +34,8 @@ import { ReportSender } from './weekly/sender.ts';
 /** Time that open requests get to finish after the stop signal. */
 const DRAIN_MS = 4000;
 
-export async function serve({ config: file = '', listen, source: sourceNames = [] }: CliOptions): Promise<number> {
+/** @throws ConfigError */
+export function loadForServe({ config: file = '', listen, source: sourceNames = [] }: CliOptions) {
   const givenAddress = listen === undefined ? undefined : parseListen(listen);
   // A reload is also refused if the next start would be.
   const pick = (config: Config) => {
@@ -42,6 +43,12 @@ export async function serve({ config: file = '', listen, source: sourceNames = [
     return pickSourcesAndStateFile(config, sourceNames, file);
   };
   const config = pick(loadConfig(file, sources, insights));
+  return { config, pick, address: givenAddress ?? config.listen };
+}
+
+export async function serve(options: CliOptions): Promise<number> {
+  const { config: file = '', source: sourceNames = [] } = options;
+  const { address, config, pick } = loadForServe(options);
   const logDestination = new LogDestination();
   const log = createLogger(config.log.level, logDestination);
   const errorHandler = new UncaughtErrorHandler();
@@ -60,7 +67,7 @@ export async function serve({ config: file = '', listen, source: sourceNames = [
     // The files are written for all sources.
     compareFiles: sourceNames.length === 0 ? compareRunningFiles(file) : undefined,
   });
-  const server = await listenOn(app, givenAddress ?? config.listen, config);
+  const server = await listenOn(app, address, config);
   log.info({ url: serverUrl(server) }, 'listening');
   // For the health check.
   writeRuntimeFile('address', serverUrl(server).replace(/^https?:\/\//, ''), log);
@@ -100,10 +107,14 @@ function reloadOnSighup(app: App): void {
   );
 }
 
+export function createServerFor(app: App, address: string, config: Config): FastifyInstance {
+  const web = config.web_config_file ? loadWebConfig(config.web_config_file) : undefined;
+  return buildServer(app, web, isExposed(address));
+}
+
 /** Starts the HTTP server, and reads Alertmanager and the targets that nobody scrapes until the server closes. */
 export async function listenOn(app: App, address: string, config: Config): Promise<FastifyInstance> {
-  const web = config.web_config_file ? loadWebConfig(config.web_config_file) : undefined;
-  const server = buildServer(app, web, isExposed(address));
+  const server = createServerFor(app, address, config);
   const closing = new AbortController();
   server.addHook('preClose', async () => closing.abort());
   const { host, port } = splitAddress(address);

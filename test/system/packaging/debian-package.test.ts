@@ -40,7 +40,7 @@ describeLab('debian package', () => {
   });
 
   test('the package depends on libatomic, which Node needs and a minimal Debian lacks', async () => {
-    expect(await run('dpkg-deb', ['--field', file, 'Depends'])).toContain('libatomic1');
+    expect(await run('dpkg-deb', ['--field', file, 'Pre-Depends'])).toContain('libatomic1');
   });
 
   test('installs program, manual and completion, and does not start without a configuration', async () => {
@@ -90,6 +90,46 @@ describeLab('debian package', () => {
       what: 'rackwatch answers at the configured address',
     });
     expect(readFileSync(hostPath('/etc/rackwatch/rackwatch.yaml'), 'utf8')).toBe(oneSource);
+  });
+
+  test('an upgrade judges the configuration as the unit would start with it', { timeout: 600_000 }, async () => {
+    const readPid = () => inside('systemctl show -P MainPID rackwatch');
+    const configure = () => inside('dpkg --configure -a 2>&1');
+    const dropIns = '/etc/systemd/system/rackwatch.service.d';
+    const pid = await readPid();
+    onTestFinished(async () => {
+      writeFileSync(hostPath('/etc/rackwatch/rackwatch.yaml'), oneSource);
+      await inside(`rm -rf ${dropIns} /etc/rackwatch/ceph.password; echo ARGS= >/etc/default/rackwatch
+        systemctl daemon-reload; systemctl restart rackwatch`);
+    });
+    const withLogin = oneSource.replace('] }', '], user: me, password_file: ceph.password }');
+    writeFileSync(hostPath('/etc/rackwatch/rackwatch.yaml'), withLogin);
+    await inside('echo secret >/etc/rackwatch/ceph.password; chmod 600 /etc/rackwatch/ceph.password');
+    await expect(install()).rejects.toThrow(/old one keeps running:\n.*ceph.password.*dpkg --configure -a/s);
+    await inside('chmod 640 /etc/rackwatch/ceph.password; echo \'ARGS="--listen :9950"\' >/etc/default/rackwatch');
+    await expect(configure()).rejects.toThrow('--listen: other hosts can reach :9950');
+    expect([await readPid(), await inside('ls /run/systemd/system')]).toEqual([
+      pid,
+      expect.not.stringContaining('rackwatch'),
+    ]);
+
+    // A service that doesn't run blocks nothing.
+    await inside('systemctl stop rackwatch');
+    await configure();
+
+    // Only this unit can read the password, and it ignores ARGS.
+    await inside(`mv /etc/rackwatch/ceph.password /root; mkdir ${dropIns}`);
+    const start =
+      'ExecStart=\nExecStart=/usr/bin/rackwatch serve \\\n  --config /etc/rackwatch/rackwatch.yaml --listen 127.0.0.1:9951';
+    writeFileSync(
+      hostPath(`${dropIns}/own.conf`),
+      `[Service]\nLoadCredential=ceph.password:/root/ceph.password\n${start}\n`,
+    );
+    await inside('systemctl daemon-reload; systemctl restart rackwatch');
+    await until(() => inside('curl -fsS http://127.0.0.1:9951/-/healthy'), { what: 'the changed unit answers' });
+    const changedPid = await readPid();
+    await install();
+    expect(await readPid()).not.toBe(changedPid);
   });
 
   test('the weekly timer of the manual reboots what needs it, and continues after a stop', async () => {

@@ -106,6 +106,7 @@ async function step(site: Site, command: string, newFault: string): Promise<void
 
 async function runOldRelease(site: Site): Promise<void> {
   editFile(site.hostPath(ALERTMANAGER_FILE), edit);
+  editFile(site.hostPath('/etc/default/rackwatch'), () => 'ARGS="--listen 0.0.0.0:9947"\n');
   site.state.faults.failedSupplies.add(SUPPLY.inDemo);
   await site.inside('systemctl stop prometheus; systemctl restart rackwatch');
   await site.expectPages();
@@ -123,6 +124,18 @@ async function runOldRelease(site: Site): Promise<void> {
   // The archive is written at the exit.
   await site.inside('systemctl restart rackwatch');
   await eventually(async () => expect((await readStored(site)).archive.join()).toContain('media'), POLL_MS);
+}
+
+/** The new release refuses the open port of the old one, whose process has lost its files. */
+async function expectRefusedUpgrade(site: Site, install: string): Promise<void> {
+  const readPid = () => site.inside('systemctl show -P MainPID rackwatch');
+  const pid = await readPid();
+  await expect(site.inside(`${install} 2>&1`)).rejects.toThrow(/keeps running.*needs a login.*dpkg --configure -a/s);
+  await step(site, 'systemctl start rackwatch-health', 'infra/mail');
+  await site.expectPages();
+  expect(await site.get('/runbooks/InstanceDown.md')).toContain('Diagnosis');
+  expect(await readPid()).toBe(pid);
+  editFile(site.hostPath('/etc/rackwatch/rackwatch.yaml'), (text) => `${text}login: none\n`);
 }
 
 const expectApplied = (site: Site, isApplied: boolean) =>
@@ -152,7 +165,10 @@ describeLab(['monitoring host', 'debian package'], () => {
       return graphs;
     }, POLL_MS);
 
-    await step(site, adapt(INSTALL, { 'rackwatch_0.10.*.deb': basename(deb) }), 'web/wiki');
+    const install = adapt(INSTALL, { 'rackwatch_0.10.*.deb': basename(deb) });
+    await expectRefusedUpgrade(site, install);
+    await step(site, install, 'web/wiki');
+    expect(await site.inside('find /usr/share/rackwatch/dist -type l -o -name previous-chunks')).toBe('');
     await expectApplied(site, false);
     await step(site, CONFIGURE, 'infra/vault');
     await expectApplied(site, true);
