@@ -1,4 +1,5 @@
-import { execFile, execFileSync } from 'node:child_process';
+import { execFile, execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fetchUrl } from '../protocols/http/fetch.ts';
@@ -13,6 +14,8 @@ export interface Host {
   readonly serviceConfig: string;
   /** @returns the standard output @throws the error output, unless the exit code is 0 */
   run(program: string, ...args: readonly string[]): Promise<string>;
+  /** Like `run`, for a package manager: it shows its output, asks nothing and has no timeout. */
+  runVisibly(program: string, ...args: readonly string[]): Promise<void>;
   /** @returns the body @throws unless the status is 2xx */
   get(url: string): Promise<string>;
   /** Calls a synchronous function with the file rights of this user. Needs root. */
@@ -49,6 +52,13 @@ export const systemHost: Host = {
         error ? reject(new Error(stderr.trim() || error.message)) : resolve(stdout.trim()),
       );
     }),
+  async runVisibly(program, ...args) {
+    const proxies = Object.entries(process.env).filter(([name]) => /^(https?|no)_proxy$/.test(name));
+    const variables = { ...env, ...Object.fromEntries(proxies), DEBIAN_FRONTEND: 'noninteractive' };
+    const child = spawn(program, args, { env: variables, stdio: ['ignore', 'inherit', 'inherit'] });
+    const [code, signal] = await once(child, 'close');
+    if (code !== 0) throw new Error(`${program} has ended with ${signal ?? `the exit code ${code}`}`);
+  },
   async get(url) {
     const response = await fetchUrl(url, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) });
     const text = await response.text();

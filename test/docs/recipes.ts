@@ -12,9 +12,9 @@ export const listBlocks = (markdown: string, language: string): readonly string[
     .filter(([, , blockLanguage]) => blockLanguage === language)
     .map(([, indent = '', , body = '']) => body.replaceAll(new RegExp(`^${indent}`, 'gm'), ''));
 
-/** Returns the code block of docs/ that matches the pattern. @throws unless there is exactly one */
+/** Returns the code block of docs/ that matches the pattern. @throws unless there is exactly one, or identical ones */
 export function block(language: string, pattern: RegExp): string {
-  const blocks = listBlocks(text, language).filter((body) => pattern.test(body));
+  const blocks = [...new Set(listBlocks(text, language))].filter((body) => pattern.test(body));
   const [first] = blocks;
   if (first === undefined || blocks.length > 1)
     throw new Error(`${blocks.length} blocks in ${language} match ${pattern}`);
@@ -29,11 +29,9 @@ export function adapt(recipe: string, replacements: Readonly<Record<string, stri
   }, recipe);
 }
 
-/** Without Prometheus and Alertmanager. */
 export const installPackage = block('sh', /^sudo apt install --yes \.\/rackwatch_/m);
 
 /** From the Debian package to the pages and a test message. */
-export const firstCommands =
-  block('sh', /^sudo apt install .*rackwatch_.* prometheus /m) + block('sh', /^sudo rackwatch init$/m);
+export const firstCommands = installPackage + block('sh', /^sudo rackwatch init$/m);
 
 export const installTarball = block('sh', /^systemd-sysusers /m);

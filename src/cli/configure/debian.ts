@@ -9,6 +9,7 @@ import { sudo } from '../suggest-command.ts';
 import { renderAlertmanager } from './alertmanager.ts';
 import { readChecksums } from './checksums.ts';
 import { shippedService } from './compose.ts';
+import { firstFlags } from './first-flags.ts';
 import { renderLogin, renderPrometheus } from './prometheus.ts';
 import { listReceivers } from './receivers.ts';
 import { renderRules } from './rules.ts';
@@ -17,11 +18,9 @@ import { generatedNotice } from './shipped.ts';
 import { describeSite } from './site.ts';
 import { type Destination, type GeneratedFile, writeFiles } from './written-files.ts';
 
-/** Nothing depends on ca-certificates, but Alertmanager needs it for receivers with TLS. */
-export const installCommand = `${sudo}apt install --yes --no-install-recommends prometheus prometheus-alertmanager ca-certificates`;
 export const restartCommand = `${sudo}systemctl restart prometheus prometheus-alertmanager`;
 
-const CHECKSUM_FILE = 'prometheus/rackwatch-checksums.json';
+export const CHECKSUM_FILE = 'prometheus/rackwatch-checksums.json';
 
 const oldestReleases = [
   { key: 'prometheus', title: 'Prometheus', major: 2, minor: 42 },
@@ -61,21 +60,21 @@ export function isConfiguredFrom(configFile: string, host: Host): boolean {
 }
 
 export const listMissingPackages = (root: string): readonly string[] =>
-  Object.values(packages).filter((name) => readPackage(root, name) === '');
+  Object.values(packages).filter((name) => !/^Status: .* installed$/m.test(readRecord(root, name)));
 
 /** Renders the files, and writes nothing. @throws if a package is missing or too old */
 export function planDebian(config: Config, root: string, site = describeSite(config)) {
   const [missing] = listMissingPackages(root);
-  if (missing) throw new Error(`the package ${missing} is not installed: ${installCommand}`);
+  if (missing)
+    throw new Error(`the package ${missing} is not installed: "rackwatch configure --for debian" installs it`);
   rejectOldReleases(root);
-  const records = Object.values(packages).map((name) => readPackage(root, name));
-  const minorVersion = readMinorVersion(root, packages.alertmanager, 0);
+  const minorVersion = minorOf(readVersion(root, packages.alertmanager), 0);
   const folder = join(root, 'etc');
   const destination: Destination = {
     folder,
     checksumFile: CHECKSUM_FILE,
     group: findGroup(root, 'prometheus'),
-    isReplaceable: (path) => records.some((record) => record.includes(` /etc/${path} ${md5Of(join(folder, path))}`)),
+    isReplaceable: (path) => isPristine(root, path),
   };
   const target = { folder: join(folder, 'prometheus'), minorVersion, hasTestRoutes: true, lacksWebInterface: true };
   const alertmanager = renderAlertmanager(listReceivers(config.notify), site, target);
@@ -93,27 +92,34 @@ export function planDebian(config: Config, root: string, site = describeSite(con
   return { destination, files, notes: alertmanager.hasInlineSecrets ? [note] : [] };
 }
 
-/** Infinite for another major version. */
-function readMinorVersion(root: string, name: string, major: number): number {
-  const pattern = new RegExp(`^Version: (?:\\d+:)?${major}\\.(\\d+)`, 'm');
-  return Number(pattern.exec(readPackage(root, name))?.[1] ?? Number.POSITIVE_INFINITY);
+/** Whether a file in /etc is as the packages ship it, or has the flags for their first start. */
+export function isPristine(root: string, path: string): boolean {
+  const file = join(root, 'etc', path);
+  if (readFileSync(file, 'utf8') === firstFlags[path]) return true;
+  return Object.values(packages).some((name) => readRecord(root, name).includes(` /etc/${path} ${md5Of(file)}`));
 }
 
-function rejectOldReleases(root: string): void {
+const readVersion = (root: string, name: string): string => /^Version: (.*)/m.exec(readRecord(root, name))?.[1] ?? '';
+
+/** Infinite for another major version. */
+const minorOf = (version: string, major: number): number =>
+  Number(new RegExp(`^(?:\\d+:)?${major}\\.(\\d+)`).exec(version)?.[1] ?? Number.POSITIVE_INFINITY);
+
+/** @param candidates the versions that apt would install, by package */
+export function rejectOldReleases(root: string, candidates?: ReadonlyMap<string, string>): void {
   const problems: string[] = [];
   for (const { key, major, minor, title } of oldestReleases) {
-    const installed = readMinorVersion(root, packages[key], major);
-    if (installed < minor) problems.push(`${title} ${major}.${installed} is older than ${major}.${minor}`);
+    const found = minorOf(candidates?.get(packages[key]) ?? readVersion(root, packages[key]), major);
+    if (found < minor) problems.push(`${title} ${major}.${found} is older than ${major}.${minor}`);
   }
   if (problems.length > 0) throw new Error(`${problems.join(', and ')}: use Docker or a newer system`);
 }
 
-/** The record of dpkg, with the version and the checksums of the files in /etc. Empty unless the package is installed. */
-function readPackage(root: string, name: string): string {
+/** The record of dpkg, with the version and the checksums of the files in /etc. A removed package has one until its purge. */
+export function readRecord(root: string, name: string): string {
   const status = join(root, 'var/lib/dpkg/status');
   const records = existsSync(status) ? readFileSync(status, 'utf8').split('\n\n') : [];
-  const record = records.find((text) => text.startsWith(`Package: ${name}\n`) && /^Status: .* installed$/m.test(text));
-  return record ?? '';
+  return records.find((text) => text.startsWith(`Package: ${name}\n`)) ?? '';
 }
 
 const md5Of = (file: string): string => createHash('md5').update(readFileSync(file)).digest('hex');

@@ -5,7 +5,7 @@ import { SERVICE_FOLDER } from '../default-config.ts';
 import { sudo, suggestCommand } from '../suggest-command.ts';
 import { ADDITIONS_FILE, ADDITIONS_FOLDER } from './additions.ts';
 import { runsRackwatch } from './compose.ts';
-import { installCommand, restartCommand } from './debian.ts';
+import { restartCommand } from './debian.ts';
 import { grafanaAdditions, listShippedUids } from './grafana.ts';
 import { listMounts } from './mounts.ts';
 import { PASSWORD_COPY, prometheusAdditions } from './prometheus.ts';
@@ -41,7 +41,7 @@ export const describeComposeUpdate = (file: string): readonly string[] => [
 /** The ways to run Prometheus and Alertmanager with the written files. */
 export function describeWaysToStart(
   file: string,
-  debianCommands: readonly string[] = [installCommand, ...listDebianCommands(file)],
+  debianCommands: readonly string[] = listDebianCommands(file),
 ): readonly string[] {
   return [
     `With Docker, start or update ${runsRackwatch(resolve(file)) ? 'rackwatch (instead of serve), ' : ''}Prometheus, Alertmanager and Grafana:`,

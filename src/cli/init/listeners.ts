@@ -36,7 +36,7 @@ export function listListeners({ root }: Host): readonly Listener[] {
 /** 9094 is for the mesh of Alertmanagers. */
 const portsByUnit = { prometheus: [9090], 'prometheus-alertmanager': [9093, 9094] };
 
-/** Debian starts both programs on all addresses when it installs them. */
+/** Debian starts both programs on all addresses if the user installs them. */
 export function describeOpenListeners(host: Host): readonly string[] {
   const open = listListeners(host).filter(({ isLoopback, isOfPackage }) => isOfPackage && !isLoopback);
   const lines: string[] = [];

@@ -9,15 +9,9 @@ import { alertingPrograms } from '../../model/watching/delivery.ts';
 import { JsonApi } from '../../protocols/prometheus/api.ts';
 import { readText } from '../../protocols/text-file.ts';
 import { sources } from '../../sources/index.ts';
-import {
-  configureDebian,
-  installCommand,
-  isConfigured,
-  listMissingPackages,
-  packages,
-  planDebian,
-} from '../configure/debian.ts';
+import { configureDebian, isConfigured, listMissingPackages, packages, planDebian } from '../configure/debian.ts';
 import { configureFolder, hasForeignAlerts } from '../configure/folder.ts';
+import { findInstallObstacle, findUnitObstacle, installPackages } from '../configure/install-packages.ts';
 import { listDebianCommands } from '../configure/instructions.ts';
 import { addresses, reaches } from '../configure/links.ts';
 import { listReceivers } from '../configure/receivers.ts';
@@ -28,7 +22,7 @@ import { splitAddress } from '../listen-address.ts';
 import { print } from '../print.ts';
 import { Alertmanager } from '../rehearse/alertmanager.ts';
 import { suggestCommand } from '../suggest-command.ts';
-import { listOverrides, logCommand } from '../units.ts';
+import { logCommand } from '../units.ts';
 import { saveConfig } from './files.ts';
 import { listListeners } from './listeners.ts';
 import { renderEdited } from './merge.ts';
@@ -37,18 +31,18 @@ import { testReceivers } from './test-message.ts';
 export interface Monitoring {
   /** Why `init` does not set up Debian's Prometheus and Alertmanager. */
   readonly obstacle?: string;
+  /** Whether `init` first has to install a package. */
+  readonly needsInstallation?: boolean;
   /** The commands that set them up later. Empty if they cannot be used. */
   readonly commands: readonly string[];
 }
 
 export function inspectMonitoring(file: string, config: Config, host: Host): Monitoring {
   const start = suggestCommand('init --start', file);
-  const [missing] = listMissingPackages(host.root);
-  const other = findOtherSetup(config, host);
-  if (missing && !other)
-    return { obstacle: `the ${missing} package is not installed`, commands: [installCommand, start] };
-  const obstacle = other ?? findPackageObstacle(config, host);
-  if (obstacle === undefined) return { commands: [start] };
+  const needsInstallation = listMissingPackages(host.root).length > 0;
+  const obstacle =
+    findOtherSetup(config, host) ?? (needsInstallation ? findInstallObstacle(host) : findPackageObstacle(config, host));
+  if (obstacle === undefined) return { needsInstallation, commands: [start] };
   // `configure` can update its earlier files around the operator's changes.
   return { obstacle, commands: isConfigured(host.root) ? listDebianCommands(file) : [] };
 }
@@ -69,15 +63,18 @@ function findPackageObstacle(config: Config, host: Host): string | undefined {
     const { destination, files } = planDebian(config, host.root);
     const edited = listEdited(files, destination).map(({ path }) => join(destination.folder, path));
     if (edited.length > 0) return `you have edited ${edited.join(', ')}`;
-    const [override] = alertingPrograms.flatMap((key) => listOverrides(host, packages[key]));
-    return override && `${override} masks or changes a unit`;
+    return findUnitObstacle(host);
   } catch (error) {
     return describeError(error);
   }
 }
 
-/** Writes the files of both programs, and the link by which rackwatch knows that Alertmanager must answer. */
-export function configureMonitoring(file: string, config: Config, host: Host): void {
+/** Installs both programs, and writes their files and the link by which rackwatch knows that Alertmanager must answer. */
+export async function configureMonitoring(file: string, config: Config, host: Host): Promise<void> {
+  await installPackages(host);
+  // Some obstacles depend on the installed versions.
+  const obstacle = findPackageObstacle(config, host);
+  if (obstacle) throw new Error(obstacle);
   const linked = config.links.alertmanager ? config : addLink(file);
   const { folder, notes, outcomes } = configureDebian(linked, host.root, file);
   print(...describeOutcomes(outcomes, folder), ...notes);

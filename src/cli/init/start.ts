@@ -36,8 +36,9 @@ export async function offerStart(setup: Setup, prompt: Prompt, host: Host): Prom
   }
   const hasAccess = await attempt(() => offerSocketGroup(endpoint, prompt, host, setup.joinsSocketGroup));
   const andTest = config.notify.length > 0 ? ', and send a test notification' : '';
+  const setUp = monitoring.needsInstallation ? 'Install' : 'Configure';
   const wantsMonitoring =
-    !monitoring.obstacle && (await wants(`Configure and start Prometheus and Alertmanager${andTest}?`));
+    !monitoring.obstacle && (await wants(`${setUp} and start Prometheus and Alertmanager${andTest}?`));
   const hasStarted = await startAll(setup, wantsMonitoring, host);
   if (!hasStarted)
     print(`After you fix the problem, run: ${suggestCommand(isRequested ? 'init --start' : 'init', file)}`);
@@ -48,7 +49,7 @@ export async function offerStart(setup: Setup, prompt: Prompt, host: Host): Prom
 
 async function startAll({ config, file, onRunning }: Setup, withMonitoring: boolean, host: Host): Promise<boolean> {
   const configure = async () => {
-    configureMonitoring(file, config, host);
+    await configureMonitoring(file, config, host);
     return true;
   };
   // This comes first, because it adds a key to the configuration of rackwatch.

@@ -9,6 +9,7 @@ export const hostWithoutSystemd: Host = {
   isRoot: true,
   serviceConfig: '/nowhere/rackwatch.yaml',
   run: (program) => Promise.reject(new Error(`${program} must not run`)),
+  runVisibly: (program) => Promise.reject(new Error(`${program} must not run`)),
   get: (url) => Promise.reject(new Error(`${url} does not answer`)),
   asUser: (_name, work) => work(),
 };

@@ -29,7 +29,7 @@ export const readLogin = (screen: string): string =>
 /** The last questions, if root sets up the service at a terminal. */
 export const startDialogue = [
   ['Start or restart the rackwatch service', ''],
-  ['Configure and start Prometheus', ''],
+  ['and start Prometheus and Alertmanager', ''],
 ] as const;
 
 /** The last questions before `init` writes its files. */

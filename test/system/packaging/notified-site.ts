@@ -5,7 +5,6 @@ import { parse, stringify } from 'yaml';
 import { type DemoRack, startDemoRack } from '../../../src/demo/index.ts';
 import type { VerdictResponse } from '../../../src/http/responses/verdict.ts';
 import { editFile, openSink } from '../../cli/configure/installation.ts';
-import { adapt, block } from '../../docs/recipes.ts';
 import { type BootedDebian, bootDebianOnLoopback } from './booted-debian.ts';
 
 interface SentAlert {
@@ -43,10 +42,9 @@ export async function installSite(installed: string, ...otherPackages: readonly 
   const rack = await startDemoRack();
   onTestFinished(rack.close);
   const sink = await openSink();
-  const install = block('sh', /^sudo apt install .*rackwatch_.* prometheus /m);
   await debian.inside(`echo "127.0.0.1 localhost $(hostname)" >/etc/hosts
     echo 'APT::Get::Assume-Yes "true";' >/etc/apt/apt.conf.d/yes
-    ${adapt(install, { 'rackwatch_*.deb': basename(installed) })}`);
+    apt-get install --no-install-recommends ./${basename(installed)} prometheus prometheus-alertmanager ca-certificates`);
   await initialize(debian, rack, sink.url);
   return {
     ...debian,

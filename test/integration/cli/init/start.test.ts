@@ -80,7 +80,7 @@ test.each([
   ['etc/systemd/system/prometheus.service.d/override.conf', '[Service]', /override\.conf masks or changes a unit/],
   ['run/systemd/system/prometheus-alertmanager.service', '', /masks or changes a unit/],
   ['proc/net/tcp6', listener(9090, 0), /another program listens on port 9090/],
-  ['var/lib/dpkg/status', '', /prometheus package is not installed.*--no-install-recommends/s],
+  ['var/lib/dpkg/status', '', /prometheus package is not installed, and this host has no apt/],
 ])('with a changed %s, only the pages start, and only --start fails', async (path, text, reason) => {
   for (const start of [true, false]) {
     const host = createHost();

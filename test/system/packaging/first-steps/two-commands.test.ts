@@ -68,6 +68,9 @@ describeLab(['lxd', 'monitoring host', 'debian package'], () => {
     test('the commands of the README end with the pages and a message in ntfy', async () => {
       const screen = await host.type(`set -e\n${firstCommands}`, [['Token', await createToken()], ...dialogue]);
       expect(screen).toMatch(/✓ ntfy accepted the test notification\s+Open http/);
+      // Each start of both programs logs its addresses.
+      const addresses = (await host.asRoot("journalctl -u 'prometheus*'")).match(/(?<=Listening on".* address=)\S+/g);
+      expect(new Set(addresses)).toEqual(new Set(['127.0.0.1:9090', '127.0.0.1:9093']));
       expect(screen).not.toContain(PASSWORD);
       expect(await fetchText(`http://${address}:9947/`, readLogin(screen))).toContain('rackwatch');
       expect((await host.readTopic(TOPIC))[0]).toMatchObject({ title: TITLE });
