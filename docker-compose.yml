@@ -6,8 +6,8 @@
 # All services listen on loopback only: Grafana 3000, Prometheus 9090, Alertmanager 9093, rackwatch 9947; with `ha` also 9091,
 # 9095 and 9948, and 9094 and 9096 between the Alertmanagers. They use the host network, so the files in alerts/ work with and
 # without containers.
-# Secrets are files: those of rackwatch in ./rackwatch, those of Alertmanager in ./alerts. They must be readable for the uid in
-# the `user` of the service. Set ALERTS_FOLDER=./rackwatch/alerts to use the files from `rackwatch init`.
+# Secrets are files: those of rackwatch in ./rackwatch, those of Alertmanager in ./alerts. rackwatch runs as RACKWATCH_UID,
+# and Prometheus and Alertmanager read their secrets through RACKWATCH_GID. Set ALERTS_FOLDER=./rackwatch/alerts to use the files from `rackwatch init`.
 # Settings: see .env.example. Access from another machine: ssh -L 3000:127.0.0.1:3000 HOST, then http://127.0.0.1:3000.
 # Docker Desktop: turn on "Enable host networking" in Settings, Resources, Network.
 x-contained: &contained
@@ -29,7 +29,7 @@ x-demo: &demo
 x-rackwatch: &rackwatch
   <<: *contained
   build: .
-  user: "1000:1000"
+  user: "${RACKWATCH_UID:-1000}:${RACKWATCH_GID:-1000}"
   mem_limit: 1g
   environment:
     TZ: ${TZ:-UTC}
@@ -48,12 +48,14 @@ x-prometheus: &prometheus
   <<: *contained
   image: prom/prometheus:v3.5.5
   user: "65534:65534"
+  group_add: ["${RACKWATCH_GID:-1000}"]
   mem_limit: ${PROMETHEUS_MEMORY:-2g}
 
 x-alertmanager: &alertmanager
   <<: *contained
   image: prom/alertmanager:v0.33.1
   user: "65534:65534"
+  group_add: ["${RACKWATCH_GID:-1000}"]
   mem_limit: 256m
 
 x-grafana: &grafana

@@ -156,7 +156,9 @@ test('each replica of rackwatch has its own volume for `state_file`, writable fo
   expect(volumes).toEqual(
     replicas.map((name) => ({ name, source: name, target: '/var/lib/rackwatch', mode: undefined })),
   );
-  expect(read('Dockerfile')).toMatch(/^RUN install --directory --owner=node --group=node \/var\/lib\/rackwatch$/m);
+  expect(read('Dockerfile')).toMatch(
+    /^RUN install --directory --owner=node --group=node --mode=1777 \/var\/lib\/rackwatch$/m,
+  );
 });
 
 test.each(services.filter(([name]) => name.startsWith('grafana')))(
