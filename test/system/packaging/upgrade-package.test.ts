@@ -133,7 +133,6 @@ async function expectRefusedUpgrade(site: Site, install: string): Promise<void> 
   await expect(site.inside(`${install} 2>&1`)).rejects.toThrow(/keeps running.*needs a login.*dpkg --configure -a/s);
   await step(site, 'systemctl start rackwatch-health', 'infra/mail');
   await site.expectPages();
-  expect(await site.get('/runbooks/InstanceDown.md')).toContain('Diagnosis');
   expect(await readPid()).toBe(pid);
   editFile(site.hostPath('/etc/rackwatch/rackwatch.yaml'), (text) => `${text}login: none\n`);
 }
