@@ -172,7 +172,8 @@ function describeUse(pool: PoolUse, limit: Limit, limits: Limits): string | unde
     : undefined;
 }
 
-const stopsWritesWhenFull = (pool: PoolUse): boolean => driverOf(pool).provisioning === 'thin' && !pool.isThick;
+const stopsWritesWhenFull = (pool: PoolUse): boolean =>
+  driverOf(pool).provisioning === 'thin' && !pool.isThick && !pool.mayBeThick;
 
 /** Excludes pools on Ceph, which the storage checks cover. */
 function findFullPools(limit: Limit, state: Fault['state']): FindOnTarget<LxdFacts> {

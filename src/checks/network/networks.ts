@@ -97,6 +97,7 @@ const networkAddressesFew = defineFault({
   action: 'Extend the addresses of NAME',
   stableText: 'NAME has few addresses left',
   limit: minAddressesFree,
+  inputs: ['network-dhcp'],
   metrics: ['ovn_network_addresses', 'lxd_network_info'],
   check: {
     part: 'network',

@@ -129,6 +129,7 @@ const routeUnexpected = defineFault({
   name: 'RouteUnexpected',
   action: 'Correct the next hop, remove the route, or declare it as expected',
   delays: [afterAChange],
+  inputs: ['network-routes'],
   metrics: ['rackwatch_route_unexpected'],
   check: {
     part: 'routing',

@@ -1,5 +1,6 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { knownList } from '../../model/known-list.ts';
+import { rbdPoolOf } from '../../model/storage/storage-pools.ts';
 import { thingId } from '../../model/things.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
@@ -34,7 +35,7 @@ export function listAffectedClients(facts: FactsView, pool: string): Affected {
 /** Instances and custom volumes with data in a Ceph pool, sorted by name. */
 function clientsOf(facts: FactsView, cephPool: string): readonly AffectedThing[] {
   const clients = facts.of(lxdFacts).flatMap(({ facts: { instances = [], pools = [] } }) => {
-    const lxdPools = pools.filter((pool) => pool.cephPool === cephPool);
+    const lxdPools = pools.filter((pool) => pool.driver === 'ceph' && rbdPoolOf(facts, pool) === cephPool);
     const names = new Set(lxdPools.map(({ name }) => name));
     return [
       ...instances.filter((instance) => instance.pools.some((pool) => names.has(pool))).map(toAffected),

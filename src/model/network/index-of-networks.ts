@@ -82,10 +82,12 @@ export function unnamedNetworks(facts: FactsView, names: ReadonlyMap<string, Net
 
 /** Omits networks with the same addresses as another one, which is possible without a common uplink. */
 function matchByAddresses(routers: readonly RouterFacts[], networks: readonly NetworkFacts[]) {
+  // The addresses on the uplink are among the settings that can be hidden.
+  const isHidden = networks.some(({ isConfigHidden }) => isConfigHidden);
   const networksByKey = Map.groupBy(networks, ({ ipv4, ipv6 }) =>
-    addressKey([ipv4.nexthop, ipv6.nexthop], [ipv4.address, ipv6.address]),
+    addressKey(isHidden ? [] : [ipv4.nexthop, ipv6.nexthop], [ipv4.address, ipv6.address]),
   );
-  const routersByKey = Map.groupBy(routers, ({ external, internal }) => addressKey(external, internal));
+  const routersByKey = Map.groupBy(routers, ({ external, internal }) => addressKey(isHidden ? [] : external, internal));
   return [...routersByKey].flatMap(([key, [router, ...otherRouters]]) => {
     const [network, ...otherNetworks] = networksByKey.get(key) ?? [];
     const isUnique = otherRouters.length + otherNetworks.length === 0;

@@ -42,12 +42,12 @@ export const hasInnerAddress = ({ instance, network }: Port, family: Prefix['fam
   ) ?? false;
 
 /**
- * Only a managed bridge or an OVN network can show that the owner has switched an address family off. If its settings
- * are hidden, the bridge's own addresses decide.
+ * Only a managed bridge or an OVN network can show that the owner has switched an address family off. If its subnets
+ * are unknown, the bridge's own addresses decide.
  */
 export function isFamilyOff(facts: FactsView, network: NetworkFacts | undefined, family: Prefix['family']): boolean {
   if (!network || !['bridge', 'ovn'].includes(network.kind)) return false;
-  if (!network.isConfigHidden) return network[family].address === undefined;
+  if (!network.isConfigHidden || network.ipv4.address || network.ipv6.address) return !network[family].address;
   const bridges = knownList(facts, lxdFacts, 'bridges')?.filter(({ name }) => name === network.name) ?? [];
   return (
     bridges.length > 0 && !bridges.some(({ addresses }) => addresses?.some((address) => familyOf(address) === family))

@@ -16,7 +16,7 @@ const hasUsableAddress = (port: Port): boolean =>
   (port.instance.innerAddresses ?? []).some(isPublicIpv6);
 
 function offersIpv4(facts: FactsView, { network, nic }: Port): boolean {
-  const isDhcpOff = network?.ipv4.address !== undefined && network.dhcpRanges === undefined;
+  const isDhcpOff = network?.ipv4.address !== undefined && !network.isConfigHidden && network.dhcpRanges === undefined;
   return !isFamilyOff(facts, network, 'ipv4') && (!isDhcpOff || isFixed(nic, 'ipv4'));
 }
 

@@ -87,7 +87,8 @@ function announce(network: NetworkFacts, text: string, origin: Origin, required:
   const { nexthop: configured } = network[prefix.family];
   const nexthop = configured === undefined ? undefined : canonicalAddress(configured);
   // An OVN network without an address on the uplink is unreachable there, so its next hop is unknown.
-  const isUnknown = nexthop === undefined && network.kind === 'ovn' && required;
+  // If the settings are hidden, any next hop will do.
+  const isUnknown = nexthop === undefined && network.kind === 'ovn' && !network.isConfigHidden && required;
   return [{ prefix, nexthop: nexthop ?? '', origin, isRequired: isUnknown ? undefined : required }];
 }
 
@@ -101,7 +102,7 @@ function isBehindNat(network: NetworkFacts, address: string): boolean {
 
 /**
  * Prefixes that only LXD may announce: the `ipvX.routes` of uplinks and announced networks, and the subnets of
- * announced networks. A subnet is omitted if Incus announces the address of each instance in it.
+ * announced networks. A subnet is omitted if Incus announces the address of each instance in it, or if that is hidden.
  */
 export function reservedPrefixesOf(networks: readonly NetworkFacts[]): Prefix[] {
   const hasPeers = hasBgpPeers(networks);
@@ -111,9 +112,10 @@ export function reservedPrefixesOf(networks: readonly NetworkFacts[]): Prefix[] 
     const hasAnnouncements = isAnnounced(network, hasPeers);
     const isUplink = project === 'default' && uplinks.has(name);
     const routes = hasAnnouncements || isUplink ? [...ipv4.routes, ...ipv6.routes] : [];
-    const subnets = hasAnnouncements
-      ? [ipv4, ipv6].flatMap(({ address, announcesInstances }) => (announcesInstances ? [] : address))
-      : [];
+    const subnets =
+      hasAnnouncements && !network.isConfigHidden
+        ? [ipv4, ipv6].flatMap(({ address, announcesInstances }) => (announcesInstances ? [] : address))
+        : [];
     return [...routes, ...subnets].flatMap((text = '') => parsePrefix(text) ?? []);
   });
 }

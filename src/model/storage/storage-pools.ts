@@ -1,15 +1,29 @@
 import type { FactsView } from '../../engine/insight.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
-import type { LxdFacts, StoragePoolFacts } from '../../sources/lxd/facts.ts';
+import { type LxdFacts, lxdFacts, type StoragePoolFacts } from '../../sources/lxd/facts.ts';
 import { knownList } from '../known-list.ts';
 import { nodesByMember } from '../members/hosts.ts';
 
+/** The pools of the manager and of the object gateway. */
+const isInternal = (name: string): boolean => /^\.|\.rgw\.|^device_health_metrics$/.test(name);
+
+/**
+ * The Ceph pool behind a storage pool of the driver `ceph`. If its settings are hidden, that is the only pool of Ceph
+ * that can hold images, as in MicroCloud, or else the one with the same name, which is the default.
+ */
+export function rbdPoolOf(facts: FactsView, { cephPool, name }: Pick<StoragePoolFacts, 'cephPool' | 'name'>): string {
+  if (cephPool !== undefined) return cephPool;
+  const [only, ...others] = (knownList(facts, cephFacts, 'pools') ?? []).filter(
+    (pool) => pool.filesystem === undefined && !isInternal(pool.name),
+  );
+  const users = knownList(facts, lxdFacts, 'pools')?.filter(({ driver }) => driver === 'ceph');
+  return only && others.length === 0 && users?.length === 1 ? only.name : name;
+}
+
 /** The Ceph pools behind an LXD storage pool: one pool for RBD, or the data and metadata pools for CephFS. */
-export function cephPoolsOf(
-  facts: FactsView,
-  { cephPool, driver, filesystem, name }: StoragePoolFacts,
-): readonly string[] {
-  if (driver !== 'cephfs') return driver === 'ceph' ? [cephPool ?? name] : [];
+export function cephPoolsOf(facts: FactsView, storagePool: StoragePoolFacts): readonly string[] {
+  const { driver, filesystem } = storagePool;
+  if (driver !== 'cephfs') return driver === 'ceph' ? [rbdPoolOf(facts, storagePool)] : [];
   const pools = (knownList(facts, cephFacts, 'pools') ?? []).filter(
     (pool) => pool.filesystem !== undefined && pool.filesystem === (filesystem ?? pool.filesystem),
   );

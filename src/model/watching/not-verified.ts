@@ -6,6 +6,7 @@ import { probesNotVerified } from '../probes/probes.ts';
 import { sitesNotVerified } from '../probes/sites.ts';
 import { hostsNotVerified } from './not-verified/hosts.ts';
 import type { NotVerified } from './not-verified/item.ts';
+import { networksNotVerified } from './not-verified/networks.ts';
 import { ovnNotVerified } from './not-verified/ovn.ts';
 import { sensorsNotVerified } from './not-verified/sensors.ts';
 import {
@@ -20,6 +21,7 @@ const listers: readonly ((facts: FactsView, hasSeen: HasSeen) => readonly NotVer
   hostsNotVerified,
   instancesNotVerified,
   drivesNotVerified,
+  networksNotVerified,
   ovnNotVerified,
   routingNotVerified,
   suppliesNotVerified,

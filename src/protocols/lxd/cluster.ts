@@ -16,6 +16,7 @@ import { isChange, type LxdEvent, outdatedPaths } from './events/event.ts';
 import { EventFeed } from './events/event-feed.ts';
 import { Journal } from './events/journal.ts';
 import { releaseWithFrozenResources } from './frozen-resources.ts';
+import { HiddenNetworks } from './hidden-networks.ts';
 import { isExpectedInMetrics } from './instance-activity.ts';
 import { listInstances } from './instance-list.ts';
 import { InstanceReader } from './instance-reader.ts';
@@ -40,6 +41,7 @@ export class LxdCluster extends AnyServer implements MemberContext {
   readonly journal = new Journal();
   readonly instances = new InstanceReader();
   readonly networks: ManagedNetworks = new ManagedNetworks(this, this.#memo);
+  readonly hiddenNetworks: HiddenNetworks = new HiddenNetworks(this, this.#memo);
   readonly schedules = { instances: new ScheduleHistory(), volumes: new ScheduleHistory() };
   readonly events = new EventFeed({
     connect: (signal) => this.openEvents(signal),

@@ -11,6 +11,16 @@ export interface Network {
    */
   readonly status?: string;
   readonly config?: Readonly<Record<string, string>> | null;
+  readonly used_by?: readonly string[] | null;
+}
+
+/** An entry of `GET /1.0/network-allocations`. The type `network` is a subnet, with the address of its router. */
+export interface NetworkAllocation {
+  readonly type: string;
+  /** One address with its prefix length, despite the name. */
+  readonly addresses: string;
+  readonly nat: boolean;
+  readonly used_by: string;
 }
 
 export const hasBgpPeers = (config: Readonly<Record<string, string>>): boolean =>

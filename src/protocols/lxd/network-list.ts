@@ -2,6 +2,7 @@ import { bracketIPv6 } from '../../engine/brackets.ts';
 import { codeOf } from '../../engine/errors.ts';
 import { maxAge } from './ages.ts';
 import type { LxdCluster } from './cluster.ts';
+import type { RevealedSettings } from './hidden-networks.ts';
 import { parseBoolean } from './limits.ts';
 import type {
   LoadBalancerPool,
@@ -24,7 +25,9 @@ export interface BackendHealth {
 }
 
 /** A managed network with its forwards, load balancers, peers and backend health. */
-export type ListedNetwork = Awaited<ReturnType<typeof readNetwork>>;
+export type ListedNetwork = Awaited<ReturnType<typeof readNetwork>> & {
+  readonly revealed?: RevealedSettings | undefined;
+};
 
 /** Lists the managed networks of a project that has its own networks. */
 export async function listNetworks(
@@ -35,7 +38,14 @@ export async function listNetworks(
   await cluster.topology(signal);
   const managed = await cluster.networks.of(project, signal);
   const current = await Promise.all(managed.map((network) => refreshIncomplete(cluster, project, network, signal)));
-  return Promise.all(current.map((network) => readNetwork(cluster, project, network, signal)));
+  const complete = current.filter((network) => !isIncomplete(network));
+  const [listed, revealed] = await Promise.all([
+    Promise.all(current.map((network) => readNetwork(cluster, project, network, signal))),
+    cluster.hasExtension('network_allocations')
+      ? cluster.hiddenNetworks.reveal(project, complete, () => cluster.networks.of('default', signal))
+      : undefined,
+  ]);
+  return listed.map((entry) => ({ ...entry, revealed: revealed?.get(entry.network.name) }));
 }
 
 /** A cluster sets `Errored` while it creates the network on its members, and `Created` afterwards. */

@@ -39,9 +39,11 @@ const drivers = new Map<string, StorageDriver>([
 /** Empty for an unknown driver, so that rackwatch claims no outage for it. */
 export const driverOf = ({ driver }: Pick<StoragePool, 'driver'>): StorageDriver => drivers.get(driver) ?? {};
 
-/** If the identity may not read the configuration, this assumes the default of the server, which is a thin pool. */
 export const isThickPool = (pool: StoragePool): boolean =>
   driverOf(pool).provisioning === 'thick' || /^(false|0|no|off)$/i.test(pool.config?.['lvm.use_thinpool'] ?? '');
+
+/** The server only shows the configuration of a pool to an identity that may edit it. */
+export const mayBeThickPool = (pool: StoragePool): boolean => pool.driver === 'lvm' && !pool.config;
 
 /** Whether an error of the pool means that instances cannot use it. A pool has no driver if the server cannot load it. */
 export const errorStopsInstances = (pool: StoragePool): boolean =>

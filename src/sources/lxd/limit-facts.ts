@@ -43,6 +43,8 @@ export interface PoolUseFacts {
   readonly spaceRatio?: number;
   /** The usage is the space allocated to volumes, however little they have written. */
   readonly isThick?: true;
+  /** The settings that decide this are hidden. */
+  readonly mayBeThick?: true;
   readonly sizeBytes?: number;
 }
 

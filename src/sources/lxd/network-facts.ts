@@ -10,7 +10,10 @@ export interface NetworkFacts {
   readonly uplink?: string;
   readonly ipv4: NetworkFamilyFacts;
   readonly ipv6: NetworkFamilyFacts;
-  /** Set if the server lists no settings, as for an identity that may not edit the network. */
+  /**
+   * Set if the server lists no settings, as for an identity that may not edit the network. At most the uplink, the
+   * subnets and their NAT are then known.
+   */
   readonly isConfigHidden?: true;
   /** Whether it configures peers for LXD's BGP server (`bgp.peers.*`). */
   readonly hasBgpPeers: boolean;

@@ -66,6 +66,17 @@ function effectsOf(check: string, facts: object) {
   return [finding?.details, finding?.affects?.map(({ name }) => name)];
 }
 
+test.each([
+  [['.mgr', 'default.rgw.log'], ['default/www']],
+  [['.mgr', 'backups'], []],
+])('if the settings of a storage pool are hidden and Ceph also has %j, the clients are %j', (others, names) => {
+  const pools = [pool({ inactivePgs: 3 }), ...others.map((name) => pool({ name }))];
+  const hidden = { ...lxd, pools: [{ name: 'remote', driver: 'ceph', shared: true }] };
+  const findings = findingsOf({ ...ceph({ pools }), lxd: [{ facts: hidden }] });
+  const { affects = [] } = findings.find(({ check }) => check === 'CephPgsInactive') ?? {};
+  expect(affects.flatMap(({ name }) => (name.startsWith('pool') ? [] : name))).toEqual(names);
+});
+
 test('instances and volumes on an inactive pool are possibly affected', () => {
   expect(effectsOf('CephPgsInactive', { pools: [pool({ inactivePgs: 3 })] })).toEqual([
     ['Possibly affected on vms: default/other, default/www and volume db/data'],

@@ -28,6 +28,8 @@ export function incusOvnLab(id: OvnClusterId) {
     incus: (line: string) => cluster.incus('m1', ...line.replaceAll('@', `n${id}-`).split(' ')),
     vsctl: (member: Member, ...args: string[]) => run('ovs-vsctl', [`--db=unix:${folder}/${member}/db.sock`, ...args]),
     nbctl: (...args: string[]) => run('ovn-nbctl', [`--db=unix:${folder}/central/nb.sock`, ...args]),
+    vtysh: (...commands: string[]) =>
+      run('vtysh', ['--vty_socket', join(folder, 'router'), '-d', 'bgpd', ...commands.flatMap((line) => ['-c', line])]),
     signal: (daemon: 'northd' | Member, signal: NodeJS.Signals) => process.kill(pidOf(daemon), signal),
     /** Stops a daemon as its service does. With `--restart`, ovn-controller keeps its chassis. */
     async exit(daemon: 'northd' | Member, ...options: string[]): Promise<void> {

@@ -3,6 +3,7 @@ import { type CephFacts, type CephPoolFacts, cephFacts } from '../../../sources/
 import { driverOf, type InstanceFacts, lxdFacts, type StoragePoolFacts } from '../../../sources/lxd/facts.ts';
 import { knownList } from '../../known-list.ts';
 import { isFresh, isOsdUp, mayHoldData, takesData } from '../../storage/ceph-layout.ts';
+import { rbdPoolOf } from '../../storage/storage-pools.ts';
 import { thingOf } from '../../things.ts';
 import {
   type Path,
@@ -50,11 +51,13 @@ export const stepsInCeph = (facts: FactsView, pool: Pool, faults: PathFaults): r
     ? sharedSteps(faults, `${pool.driver} ${pool.cephPool ?? pool.name}`, () => cephSteps(facts, pool, faults))
     : [];
 
-function cephSteps(facts: FactsView, { cephPool, driver, name }: Pool, faults: PathFaults): readonly Step[] {
+function cephSteps(facts: FactsView, storagePool: Pool, faults: PathFaults): readonly Step[] {
+  const { cephPool, driver, name } = storagePool;
   const [target] = facts.of(cephFacts);
   if (!target) return [{ kind: 'cephPool', name: cephPool ?? 'Ceph', state: 'unknown', status: 'not read' }];
   const ceph = target.up ? target.facts : {};
-  const pool = driver === 'ceph' ? ceph.pools?.find((candidate) => candidate.name === (cephPool ?? name)) : undefined;
+  const rbdPool = driver === 'ceph' ? rbdPoolOf(facts, storagePool) : undefined;
+  const pool = ceph.pools?.find(({ name }) => name === rbdPool);
   const poolFault = pool && faults.about('cephpool', pool.name);
   return [
     withFaults(monitorsStep(ceph), faults.cutting('monitors')),

@@ -13,6 +13,8 @@ export type InputName =
   | 'internet-probe'
   | 'ip-forwarding'
   | 'memory-cgroup'
+  | 'network-dhcp'
+  | 'network-routes'
   | 'node-cpu'
   | 'node-exporter'
   | 'node-filesystem'

@@ -1,6 +1,7 @@
 import { isIPv4 } from 'node:net';
 import type { Instance } from '../../../protocols/lxd/api.ts';
 import { readDnsSettings } from '../../../protocols/lxd/bridge-dns.ts';
+import { isConfigHidden, type RevealedSettings } from '../../../protocols/lxd/hidden-networks.ts';
 import { parseBoolean } from '../../../protocols/lxd/limits.ts';
 import { hasBgpPeers, type Network, type NetworkListener } from '../../../protocols/lxd/network-api.ts';
 import { isIncomplete, type ListedNetwork } from '../../../protocols/lxd/network-list.ts';
@@ -8,8 +9,9 @@ import { knownFacts, type ListenerFacts, type NetworkFacts, type NetworkFamilyFa
 import type { ListenerTargetFacts, PortRange, ProxyFacts } from '../network-facts.ts';
 
 /** https://documentation.ubuntu.com/lxd/latest/reference/networks/ lists the keys of each network type. */
-export function readNetworkFacts({ failures, forwards, loadBalancers, network, project }: ListedNetwork): NetworkFacts {
-  const config = network.config ?? {};
+export function readNetworkFacts(listed: ListedNetwork): NetworkFacts {
+  const { failures, forwards, loadBalancers, network, project, revealed } = listed;
+  const config = revealed ? toConfig(revealed) : (network.config ?? {});
   const unlessFailed = (list: string): NetworkListener[] | undefined => (failures.has(list) ? undefined : []);
   return {
     project,
@@ -19,7 +21,7 @@ export function readNetworkFacts({ failures, forwards, loadBalancers, network, p
       uplink: network.type === 'ovn' ? readSetting(config['network']) : undefined,
       dhcpRanges: hasDhcp(network) ? readRanges(config['ipv4.dhcp.ranges']) : undefined,
       up: network.status && network.status !== 'Unknown' ? network.status === 'Created' : undefined,
-      isConfigHidden: Object.keys(config).length === 0 || undefined,
+      isConfigHidden: isConfigHidden(network) || undefined,
       isExtended: isExtended(network) || undefined,
       dns: network.type === 'bridge' ? readDnsSettings(config) : undefined,
       isFan: config['bridge.mode'] === 'fan' || undefined,
@@ -36,6 +38,18 @@ export function readNetworkFacts({ failures, forwards, loadBalancers, network, p
     })),
   };
 }
+
+const toConfig = ({ subnets, uplink = '' }: RevealedSettings): Readonly<Record<string, string>> =>
+  Object.fromEntries([
+    ['network', uplink],
+    ...subnets.flatMap(({ addresses: address, nat }) => {
+      const family = address.includes(':') ? 'ipv6' : 'ipv4';
+      return [
+        [`${family}.address`, address],
+        [`${family}.nat`, String(nat)],
+      ];
+    }),
+  ]);
 
 export const readAcls = (config: Readonly<Record<string, string>>): readonly string[] | undefined =>
   config['security.acls']?.split(',').map((name) => name.trim());

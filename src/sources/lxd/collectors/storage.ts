@@ -8,7 +8,7 @@ import type { MemberContext } from '../../../protocols/lxd/member.ts';
 import { listPools, poolErrorTtlMs, withPerPoolFallback, withStatusOn } from '../../../protocols/lxd/pool-list.ts';
 import { readEach } from '../../../protocols/lxd/read-each.ts';
 import { newestCreatedAt } from '../../../protocols/lxd/snapshot-schedule.ts';
-import { errorStopsInstances, isThickPool } from '../../../protocols/lxd/storage-drivers.ts';
+import { errorStopsInstances, isThickPool, mayBeThickPool } from '../../../protocols/lxd/storage-drivers.ts';
 import { fullVolumeExtension, listMemberVolumes, listSharedVolumes } from '../../../protocols/lxd/volume-list.ts';
 import { withTimeout } from '../../../protocols/with-timeout.ts';
 import type { LxdConfig } from '../config.ts';
@@ -192,7 +192,12 @@ function toPoolUse(pool: StoragePool, { inodes, space }: PoolResources): PoolUse
   const spaceRatio = usedRatioOf(space);
   const usedRatio = Math.max(spaceRatio, usedRatioOf(inodes));
   const use = { name: pool.name, driver: pool.driver, sizeBytes: space.total, usedRatio };
-  return { ...use, ...(usedRatio > spaceRatio && { spaceRatio }), ...(isThickPool(pool) && { isThick: true }) };
+  return {
+    ...use,
+    ...(usedRatio > spaceRatio && { spaceRatio }),
+    ...(isThickPool(pool) && { isThick: true }),
+    ...(mayBeThickPool(pool) && { mayBeThick: true }),
+  };
 }
 
 /** A timeout, also one within the server, and a busy database say nothing about the pool. */

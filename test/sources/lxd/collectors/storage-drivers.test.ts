@@ -51,18 +51,18 @@ test.each([
 
 const lvm = (value: string) => ({ driver: 'lvm', config: { 'lvm.use_thinpool': value } });
 
-test.each([
-  ...['dir', 'btrfs', 'zfs', ...withApi].map((driver) => ({ driver })),
-  ...['', 'true'].map(lvm),
-  { driver: 'lvm', config: null },
-])('the full pool %j is an outage', async (pool) => {
-  expect((await judge(pool, full)).sentence).toMatch(/^Broken: .* is 98 % full, and p\/web hangs/);
-});
+test.each([...['dir', 'btrfs', 'zfs', ...withApi].map((driver) => ({ driver })), ...['', 'true'].map(lvm)])(
+  'the full pool %j is an outage',
+  async (pool) => {
+    expect((await judge(pool, full)).sentence).toMatch(/^Broken: .* is 98 % full, and p\/web hangs/);
+  },
+);
 
 test.each<[object, object, string]>([
   ...['false', 'False', '0', 'no', 'OFF'].map((value): [object, object, string] => [lvm(value), {}, 'allocated']),
   [{ driver: 'lvm' }, lvm('false'), 'allocated'],
   [{ driver: 'lvmcluster', config: null }, {}, 'allocated'],
+  [{ driver: 'lvm', config: null }, {}, 'full'],
   [{ driver: 'future' }, {}, 'full'],
 ])('the full pool %j, with %j on its member, is a warning', async (pool, onMember, word) => {
   const { checks, sentence } = await judge(pool, full, onMember);
