@@ -29,7 +29,7 @@ const definitions = {
   init: {
     help: 'inspect an LXD or Incus server and write a configuration file',
     extraHelp:
-      'It also looks for node_exporter, Ceph, OVN, FRR and BMCs. If you give it a trust token, it creates its own client key. It asks where to send notifications. It also asks for your websites, the Ceph key and the BMC login, and tests them. If the file already exists, init connects with the credentials in it, adds anything new, and offers to update outdated addresses, member names and BGP roles. If you installed the service from the Debian package or the tarball and run init as root, it writes to /etc/rackwatch, unless the working directory contains a rackwatch.yaml. In a terminal, it then offers to start the services. With --yes or piped input, it starts them only if you add --start.',
+      'It also looks for node_exporter, Ceph, OVN, FRR and BMCs. It creates its own read-only key with the trust token, certificate or socket that you give it. If the server has no such keys, or withholds events from them, init asks, and a script needs --read-only or --full-access. It asks where to send notifications. It also asks for your websites, the Ceph key and the BMC login, and tests them. If the file already exists, init connects with the credentials in it, adds anything new, and offers to update outdated addresses, member names and BGP roles. If you installed the service from the Debian package or the tarball and run init as root, it writes to /etc/rackwatch, unless the working directory contains a rackwatch.yaml. In a terminal, it then offers to start the services. With --yes or piped input, it starts them only if you add --start.',
     failureCondition:
       'the server cannot be read, the file cannot be written, or a service start or test notification that you asked for fails',
     optionNames: [
@@ -39,6 +39,8 @@ const definitions = {
       'certificate',
       'key',
       'fingerprint',
+      'read-only',
+      'full-access',
       'router',
       'copy-ovn-key',
       'bmc',

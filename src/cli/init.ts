@@ -9,7 +9,6 @@ import { describeSite } from './configure/site.ts';
 import { describeOutcomes } from './configure/written-files.ts';
 import { configOfInit, SERVICE_FOLDER } from './default-config.ts';
 import { type Host, systemHost } from './host.ts';
-import { chooseAccess } from './init/access.ts';
 import { type Addition, listAdditions, listTestedAdditions, offerAdditions } from './init/additions.ts';
 import { findNewBmcs } from './init/ask-bmcs.ts';
 import { offerBridgeDns } from './init/ask-bridge-dns.ts';
@@ -33,12 +32,13 @@ import {
   saveConfig,
   saveSecret,
 } from './init/files.ts';
+import { KeySetup } from './init/keys/index.ts';
 import { describeOpenListeners } from './init/listeners.ts';
 import { describeLogin, offerLogin } from './init/login.ts';
 import { type Lookups, systemLookups } from './init/lookups.ts';
 import { mergeConfig } from './init/merge.ts';
 import { askForOwnAddress } from './init/own-address.ts';
-import { setPendingKey } from './init/pending-key.ts';
+import { mentionPendingKeys } from './init/pending-key.ts';
 import { acceptDefaults, askUser, type Prompt } from './init/prompt.ts';
 import { type Discovery, renderConfig, type Settings } from './init/render.ts';
 import { describeStart, findServiceObstacle, mentionService } from './init/service.ts';
@@ -69,7 +69,10 @@ export async function setUp(options: CliOptions, prompt: Prompt, lookups: Lookup
   if (options['join-socket-group'] && !isRequested) throw new Error('--join-socket-group needs --start');
   if (obstacle) throw new Error(`cannot use --start, so nothing was changed: ${obstacle}`);
   if (options.config === undefined) mentionService();
-  const { config, endpoint, isPortNew } = await createConfig(file, options, prompt, lookups);
+  const { config, endpoint, isPortNew } = await endWith(
+    () => mentionPendingKeys(dirname(resolve(file))),
+    () => createConfig(file, options, prompt, lookups),
+  );
   const { url } = describeSite(config);
   const isSetUp = isConfiguredFrom(file, host);
   const start = isSetUp ? [`Next: ${suggestCommand('configure', file, true)}`] : describeStart(file, endpoint);
@@ -98,12 +101,13 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
   const saved = new ConfigFile(file);
   const before = existsSync(file) ? saved.load() : undefined;
   const given = parseGiven(options);
-  const access = await chooseAccess(options, prompt, folder, before, lookups);
+  const keys = await KeySetup.open(options, { config: before, file, folder, lookups, prompt });
+  const { access } = keys;
   const firstSearch = { access, bmcAddresses: given.bmcAddresses, folder, lookups, old: sourcesIn(before) };
   let discovery = await preferAuthority(await discover(firstSearch));
   const old = before && (await offerUpdates(saved, discovery, firstSearch, prompt));
   const search = { ...firstSearch, old: sourcesIn(old) };
-  discovery = await offerNewLayers(withoutLayers(discovery, old?.not_monitored ?? []), search, prompt, given);
+  discovery = await offerNewLayers(withoutLayers(discovery, old?.not_monitored ?? []), search, prompt, given, keys);
   const needsStateFile = !old || (access.isNew && old.expectations.state_file === undefined);
   const answered = {
     ...(await askForNotifications(prompt, lookups, folder, old)),
@@ -113,22 +117,23 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
   // Newer questions come later, so that the answers of existing scripts keep their meaning.
   const wantsProbes = !old?.sources['probes'] && (await offerProbes(prompt));
   const settings = await withWeeklyReport(answered, prompt, folder, old);
-  discovery = await askForLogins({ ...discovery, wantsProbes }, search, prompt, given);
+  discovery = await askForLogins({ ...discovery, wantsProbes }, search, prompt, given, keys);
   const vswitches = await offerVswitches(discovery, search, prompt);
   discovery = await askForServices(discovery, search, prompt, given.sites);
   const newInternetProbes = await offerInternetProbes(discovery, prompt, {
     givenUrls: given.urls,
     old: search.old.probes,
+    keys,
   });
-  discovery = copyKeys({ ...discovery, newInternetProbes }, folder);
   const proxy = await offerProxy(prompt, { folder, old, added: settings.notify, env: process.env });
+  discovery = copyKeys(await keys.install({ ...discovery, newInternetProbes }, saved), folder);
   const result = writeConfig(saved, discovery, { ...settings, ...(proxy && { proxy }) }, [
     ...additions,
     ...listTestedAdditions(discovery, search.old),
     ...vswitches,
   ]);
-  setPendingKey(folder, undefined);
   const config = saved.load();
+  await keys.finish(config);
   print(...describeDiscovery(discovery, config, file, await listUnread(config, lookups)), '', ...result);
   if (old && settings.listen)
     print(
@@ -153,9 +158,10 @@ async function offerNewLayers(
   { folder, old }: Search,
   prompt: Prompt,
   given: Given,
+  keys: KeySetup,
 ): Promise<Discovery> {
   const discovery = old.ovn ? found : await offerOvnKeys(found, prompt, folder, given.copiesOvnKey);
-  return old.frr ? discovery : { ...discovery, newRouters: await offerRouters(discovery, prompt, given.routers) };
+  return old.frr ? discovery : { ...discovery, newRouters: await offerRouters(discovery, prompt, keys, given.routers) };
 }
 
 async function askForNotifications(
@@ -191,9 +197,17 @@ async function withWeeklyReport(settings: Settings, prompt: Prompt, folder: stri
   };
 }
 
-async function askForLogins(discovery: Discovery, search: Search, prompt: Prompt, given: Given): Promise<Discovery> {
+async function askForLogins(
+  discovery: Discovery,
+  search: Search,
+  prompt: Prompt,
+  given: Given,
+  keys: KeySetup,
+): Promise<Discovery> {
   const { folder, old } = search;
-  const newRouters = old.frr ? await offerRouters(discovery, prompt, given.routers, old.frr) : discovery.newRouters;
+  const newRouters = old.frr
+    ? await offerRouters(discovery, prompt, keys, given.routers, old.frr)
+    : discovery.newRouters;
   const cephKeyring = await askForCephKey(discovery, prompt, folder, old.ceph);
   const newBmcs = await logInToBmcs(await findNewBmcs(discovery, search, prompt, old.bmc), prompt, folder, old.bmc);
   return { ...discovery, cephKeyring, newBmcs, newRouters };

@@ -21,6 +21,8 @@ export const options = {
   certificate: { value: 'FILE', help: 'client certificate that the server trusts' },
   key: { value: 'FILE', help: 'private key for the client certificate' },
   fingerprint: { value: 'SHA256', help: "with --certificate: the server's certificate_fingerprint from `lxc info`" },
+  'read-only': { help: 'keep only a read-only key; the default on LXD 5.21.3, 6.2 and Incus 7.6 or newer' },
+  'full-access': { help: 'keep all the access that the token, certificate or socket gives' },
   router: {
     multiple: true,
     value: 'INSTANCE',

@@ -55,7 +55,13 @@ export async function recordSetup(tree: string, rack: DemoRack, destination: str
   const [folder, root] = [temporaryFolder(), createDebianRoot('0.28.1')];
   const config = join(folder, 'rackwatch.yaml');
   const lxd = rack.sources['lxd'] as { endpoints: readonly string[]; certificate: string; key_file: string };
-  const options = { config, endpoint: lxd.endpoints[0], certificate: lxd.certificate, key: lxd.key_file };
+  const options = {
+    config,
+    endpoint: lxd.endpoints[0],
+    certificate: lxd.certificate,
+    key: lxd.key_file,
+    'full-access': true,
+  };
   const prompt = askUser(Readable.from(answers.map((answer) => `${answer}\n`)), new PassThrough());
   try {
     // Otherwise `init` creates a random password, which looks like a real secret.

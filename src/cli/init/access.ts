@@ -16,8 +16,8 @@ import {
   reachAt,
   reachConfigured,
 } from './configured-access.ts';
-import { enrol, resumeEnrolment } from './enrol.ts';
-import { type Lookups, systemLookups } from './lookups.ts';
+import { enrol, resumeEnrolment, type TokenCheck } from './enrol.ts';
+import type { Lookups } from './lookups.ts';
 import type { LxdAccess } from './lxd-access.ts';
 import type { Prompt } from './prompt.ts';
 import { containsToken, listenHint, newTokenHint, parseToken } from './token.ts';
@@ -34,19 +34,20 @@ function findCertificateFolder(): string {
   }
 }
 
-/**
- * Gets access by a token, by the existing configuration or by a certificate. Prompts for what the command line lacks.
- * @param folder where a new key is saved
- */
-export async function chooseAccess(
-  options: CliOptions,
-  prompt: Prompt,
-  folder: string,
-  config?: Config,
-  lookups: Lookups = systemLookups,
-): Promise<LxdAccess> {
+export interface AccessContext {
+  /** Where a new key is saved. */
+  readonly folder: string;
+  /** As it was before this run. */
+  readonly config: Config | undefined;
+  readonly lookups: Lookups;
+  readonly prompt: Prompt;
+}
+
+/** Gets access by a token, by the existing configuration or by a certificate. Prompts for what the command line lacks. */
+export async function chooseAccess(options: CliOptions, context: AccessContext, check: TokenCheck): Promise<LxdAccess> {
+  const { config, folder, lookups, prompt } = context;
   const known = config && configuredAccess(config);
-  const useToken = (text: string, endpoint?: string) => accessByToken(text, endpoint, folder, known);
+  const useToken = (text: string, endpoint?: string) => accessByToken(text, endpoint, context, check);
   if (options.token !== undefined) return useToken(await tokenOf(options, prompt), options.endpoint);
   const hasOptions = (options.endpoint ?? options.certificate ?? options.key) !== undefined;
   const existing = await findExistingAccess(options, prompt, folder, known, lookups);
@@ -67,7 +68,8 @@ async function findExistingAccess(
   lookups: Lookups,
 ): Promise<LxdAccess | undefined> {
   if ((certificate ?? key) !== undefined) return undefined;
-  if (endpoint === undefined) return (await resumeEnrolment(folder)) ?? (known && reachConfigured(known, lookups));
+  if (endpoint === undefined)
+    return (await resumeEnrolment(folder, known)) ?? (known && reachConfigured(known, lookups));
   if (!known || containsToken(endpoint)) return undefined;
   const url = parseEndpoint(endpoint);
   // A script that repeats its first run pipes the paths of a certificate and a key, so it must get these questions.
@@ -88,26 +90,31 @@ function proposeEndpoint(): string {
 
 async function askForToken(prompt: Prompt): Promise<string> {
   process.stdout.write(`rackwatch needs a trust token: ${newTokenHint}.\n${listenHint}\n`);
-  const answer = await prompt.askSecret('Token, or Enter to use a socket or certificate');
-  return isTokenHeading(answer) ? readToken(prompt) : answer;
+  return readToken(prompt, 'Token, or Enter to use a socket or certificate');
 }
 
 /** The line that `lxc` and `incus` print before the token. */
 const isTokenHeading = (line: string): boolean => /\btoken:$/.test(line);
 
-async function readToken(prompt: Prompt): Promise<string> {
-  const line = await prompt.askSecret('Token');
+export async function readToken(prompt: Prompt, question = 'Token'): Promise<string> {
+  const line = await prompt.askSecret(question);
   return isTokenHeading(line) ? readToken(prompt) : line;
 }
 
-async function accessByToken(text: string, endpoint: string | undefined, folder: string, known?: ConfiguredAccess) {
+export async function accessByToken(
+  text: string,
+  endpoint: string | undefined,
+  { config, folder }: AccessContext,
+  check: TokenCheck,
+) {
+  const known = config && configuredAccess(config);
   const token = parseToken(text);
   const endpoints = (endpoint === undefined ? token.addresses : [endpoint]).map(parseEndpoint);
   if (known?.certificate && (await hasOtherCertificate(known, token.fingerprint, endpoints)))
     throw new Error(
       'the token is for a different server certificate than the configured one: use another --config, or run "rackwatch trust" if the certificate was replaced',
     );
-  return enrol(token, endpoints, folder);
+  return enrol(token, endpoints, folder, { check, configured: known });
 }
 
 async function accessByCertificate(endpoint: string, options: CliOptions, prompt: Prompt): Promise<LxdAccess> {
@@ -117,10 +124,10 @@ async function accessByCertificate(endpoint: string, options: CliOptions, prompt
     resolve(path ?? (await prompt.ask(question, join(folder, name), option)));
   const certificate = await chooseFile(options.certificate, 'Client certificate', 'client.crt', '--certificate');
   const keyFile = await chooseFile(options.key, 'Client key', 'client.key', '--key');
-  if (!existsSync(certificate)) {
-    process.stderr.write(certificateInstructions(certificate, keyFile));
-    throw new Error(`${certificate} does not exist: the commands above create it`);
-  }
+  if (!existsSync(certificate))
+    throw new Error(
+      `${certificate} does not exist. With a trust token, init --token creates its own key: ${newTokenHint}.\n${listenHint}`,
+    );
   readIdentity(certificate, keyFile);
   const { fingerprint } = await shakeHands(endpoint).catch((error: unknown) => {
     throw new Error(`${describeError(error)}. ${listenHint}`);
@@ -151,29 +158,3 @@ export function parseEndpoint(text: string): string {
   const [, port = '8443'] = /:(\d+)\/?$/.exec(text) ?? [];
   return `https://${url.hostname}:${port}`;
 }
-
-/** Commands that create a client certificate with the least rights that each release supports. */
-const certificateInstructions = (
-  certificate: string,
-  key: string,
-): string => `With a trust token, init --token creates the certificate. Otherwise, create it yourself:
-
-  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:secp384r1 -sha384 -nodes -days 3650 \\
-    -subj /CN=rackwatch -keyout ${key} -out ${certificate}
-
-Trust it on a member of the cluster. LXD 5.21.3, 6.2 and newer can grant read-only permissions:
-
-  lxc auth group create monitoring
-  lxc auth group permission add monitoring server viewer
-  lxc auth identity create tls/rackwatch ${certificate} --group monitoring
-
-Older LXD and Incus grant full access, either to everything or to selected projects (--restricted --projects NAME):
-
-  lxc config trust add ${certificate} --name rackwatch
-  incus config trust add-certificate ${certificate} --name rackwatch
-
-If your Incus can make the certificate read-only afterwards, init prints the commands for that.
-
-${listenHint}
-
-`;

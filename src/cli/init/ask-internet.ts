@@ -7,6 +7,7 @@ import { isInstanceName, MAX_URLS_OF_INSTANCE, type ProbesConfig, withProject } 
 import { areOfSeveralHosts, MAX_PROBING_INSTANCES } from '../../sources/probes/facts.ts';
 import { print } from '../print.ts';
 import { printable } from '../printable.ts';
+import type { KeySetup } from './keys/index.ts';
 import { connectTo } from './lxd-access.ts';
 import { Progress } from './progress.ts';
 import type { Prompt } from './prompt.ts';
@@ -42,11 +43,17 @@ async function askForUrls({ lxd }: Discovery, prompt: Prompt, old?: ProbesConfig
   }
 }
 
+interface Options {
+  readonly givenUrls: readonly string[] | undefined;
+  readonly keys: KeySetup;
+  readonly old: ProbesConfig | undefined;
+}
+
 /** Tries the URLs in the chosen instances. @returns the probes that have passed */
 export async function offerInternetProbes(
   discovery: Discovery,
   prompt: Prompt,
-  { givenUrls, old }: { readonly givenUrls: readonly string[] | undefined; readonly old: ProbesConfig | undefined },
+  { givenUrls, keys, old }: Options,
 ): Promise<NewInternetProbes | undefined> {
   const urls = givenUrls ?? (await askForUrls(discovery, prompt, old));
   if (urls.length === 0) return undefined;
@@ -64,7 +71,7 @@ export async function offerInternetProbes(
   }
   if (added.length === 0)
     print('– No internet probe was added: each network with a running instance has one, or you chose none.');
-  const passing = chosen.length > 0 ? await tryInstances(chosen, urls, discovery, old) : [];
+  const passing = chosen.length > 0 ? await tryInstances(chosen, urls, discovery, keys, old) : [];
   if (passing.length === 0) return undefined;
   return { targets: passing.flatMap((from) => urls.map((url) => ({ url, from }))), needsAccess: !old?.lxd };
 }
@@ -73,11 +80,13 @@ async function tryInstances(
   names: readonly string[],
   urls: readonly string[],
   discovery: Discovery,
+  keys: KeySetup,
   old?: ProbesConfig,
 ) {
   const targets = names.flatMap((from) => urls.map((url) => ({ url, from })));
   const settings = parseSource<ProbesConfig>('probes', { lxd: lxdKeys(discovery), targets });
-  const trial = trySource('probes', { ...settings, lxd: old?.lxd ?? settings.lxd });
+  const lxd = await keys.forPrograms(discovery, names.map(withProject), old?.lxd ?? settings.lxd ?? {});
+  const trial = trySource('probes', { ...settings, lxd });
   const { facts, unread } = await new Progress().watch('instances', trial);
   return names.filter((name) => {
     const result = facts && listInternetResults(facts).find(({ instance }) => instance === withProject(name));

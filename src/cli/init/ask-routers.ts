@@ -6,6 +6,7 @@ import { proposeRoles } from '../../sources/frr/propose-roles.ts';
 import { isInstanceName, withProject } from '../../sources/probes/config.ts';
 import { print } from '../print.ts';
 import { printable } from '../printable.ts';
+import type { KeySetup } from './keys/index.ts';
 import { Progress } from './progress.ts';
 import type { Prompt } from './prompt.ts';
 import { type Discovery, lxdKeys, type NewRouters } from './render.ts';
@@ -44,6 +45,7 @@ export function listNewRouters(routers: Routers, old: FrrConfig | undefined): Ne
 export async function offerRouters(
   discovery: Discovery,
   prompt: Prompt,
+  keys: Pick<KeySetup, 'forPrograms'>,
   given: Routers | undefined,
   old?: FrrConfig,
 ): Promise<NewRouters | undefined> {
@@ -52,10 +54,12 @@ export async function offerRouters(
   const names = printable(candidates.map(({ name }) => name).join(', '));
   const question = `Run vtysh in ${names} (show commands only), to monitor their BGP sessions from now on?`;
   if (!given && !(await prompt.offer(question, printable(routerOptions(candidates))))) return undefined;
-  const keys = { lxd: lxdKeys(discovery), routers: candidates, prefixes: Object.values(defaultRoutes) };
-  const settings = parseSource<FrrConfig>('frr', keys);
+  const prefixes = Object.values(defaultRoutes);
+  const settings = parseSource<FrrConfig>('frr', { lxd: lxdKeys(discovery), routers: candidates, prefixes });
   const needsAccess = !old?.lxd?.endpoints;
-  const trial = trySource('frr', needsAccess ? settings : { ...settings, lxd: old.lxd });
+  const instances = candidates.map(({ lxd }) => `${lxd.project}/${lxd.instance}`);
+  const lxd = await keys.forPrograms(discovery, instances, needsAccess ? settings.lxd : old.lxd);
+  const trial = trySource('frr', { ...settings, lxd });
   const { facts, failureOf } = await new Progress().watch('BGP peers', trial);
   const answers = facts?.of(frrFacts).filter((router) => router.up && router.facts.version) ?? [];
   const routers = candidates.filter(({ name }) => answers.some(({ target }) => target === name));

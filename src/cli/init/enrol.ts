@@ -1,65 +1,64 @@
 import { createHash } from 'node:crypto';
-import { join } from 'node:path';
 import { codeOf, describeError } from '../../engine/errors.ts';
-import type { ServerInfo } from '../../protocols/lxd/api.ts';
-import { LxdServer } from '../../protocols/lxd/server.ts';
 import { shakeHands } from '../../protocols/tls/handshake.ts';
-import { type Identity, readIdentity } from '../../protocols/tls/identity.ts';
-import { createIdentity } from '../../self-signed.ts';
+import { readIdentity } from '../../protocols/tls/identity.ts';
 import { isLoopback, splitAddress } from '../listen-address.ts';
-import { createKeyFile, hasOtherText, keepAsOld } from './files.ts';
-import { type LxdAccess, MAX_BODY_BYTES } from './lxd-access.ts';
-import { type PendingKey, readPendingKey, setPendingKey } from './pending-key.ts';
+import { print } from '../print.ts';
+import { type Client, hasKey, isTrusted, readInfo, send } from './keys/client.ts';
+import { createKey, keyFilesIn, tryReadIdentity } from './keys/key-files.ts';
+import type { LxdAccess } from './lxd-access.ts';
+import { addPendingKeys, lendPendingKey, readPendingKey, setPendingKey } from './pending-key.ts';
 import { listenHint, newTokenHint, type TrustToken } from './token.ts';
 
-const TIMEOUT_MS = 30_000;
+/** Throws to keep the token from being sent to this server. */
+export type TokenCheck = (server: Client) => Promise<void>;
+
+interface Options {
+  readonly check?: TokenCheck;
+  readonly configured?: Pick<LxdAccess, 'certificate' | 'keyFile'> | undefined;
+}
 
 /**
- * Creates a key, and makes the server of the token trust it. The token is only sent to a server with its fingerprint.
- * If the token is used up, a trusted key of an earlier run in `folder` takes its place.
+ * Creates a pending key, and makes the server of the token trust it. The token is only sent to a server with its
+ * fingerprint. If the token is used up, a trusted key of an earlier run takes its place.
  */
-export async function enrol(token: TrustToken, endpoints: readonly string[], folder: string): Promise<LxdAccess> {
-  const { fingerprint: pin } = token;
-  const endpoint = await findServer(endpoints, token);
+export async function enrol(
+  token: TrustToken,
+  endpoints: readonly string[],
+  folder: string,
+  { check, configured }: Options = {},
+): Promise<LxdAccess> {
+  const server = { endpoint: await findServer(endpoints, token), pin: token.fingerprint };
+  await check?.(server);
   const tokenDigest = createHash('sha256').update(token.text).digest('hex');
   const earlier = readPendingKey(folder);
-  const isRepeated = earlier?.tokenDigest === tokenDigest;
-  const identity = isRepeated ? earlier.identity : await createIdentity({ commonName: 'rackwatch', usage: 'client' });
-  const key: PendingKey = { version: 1, endpoint, pin, tokenDigest, identity };
-  setPendingKey(folder, key);
-  const refusal = await withServer(endpoint, pin, identity, (server) => redeem(token, server));
+  const identity = (earlier?.tokenDigest === tokenDigest && earlier.identity) || (await createKey());
+  await addPendingKeys(folder, server, { tokenDigest, identity });
+  const refusal = await redeem(token, { ...server, identity });
   // The server also refuses the token if an interrupted run has spent it on this key.
-  const access = await installIfTrusted(key, folder);
-  if (access) return access;
+  if (await isTrusted({ ...server, identity })) return lendPendingKey(folder, server, identity);
   if (refusal === undefined) throw new Error('the server accepted the token, but does not trust the new key');
   setPendingKey(folder, earlier);
-  const files = await findTrustedKey(endpoint, pin, folder);
+  const resumed = earlier?.pin === server.pin && (await resumeEnrolment(folder, configured));
+  if (resumed) return resumed;
+  const files = await findTrustedKey(server, [
+    configured ?? {},
+    keyFilesIn(folder, 'lxd'),
+    keyFilesIn(folder, 'incus'),
+  ]);
   if (!files) throw new Error(refusal);
-  process.stdout.write(`The token was not accepted, but the server already trusts ${files.certificate}.\n`);
-  return { endpoint, fingerprint: pin, ...files };
+  print(`The token was not accepted, but the server already trusts ${files.certificate}.`);
+  if (refusal === NAME_IN_USE) print(`! No key was created with the token, because ${refusal}.`);
+  return { endpoint: server.endpoint, fingerprint: server.pin, ...files };
 }
 
-/** The access of a run that was interrupted after the server had accepted its token. */
-export async function resumeEnrolment(folder: string): Promise<LxdAccess | undefined> {
-  const key = readPendingKey(folder);
-  return key && installIfTrusted(key, folder);
-}
-
-async function installIfTrusted(
-  { endpoint, identity, pin }: PendingKey,
-  folder: string,
-): Promise<LxdAccess | undefined> {
-  const { auth, environment } = await withServer(endpoint, pin, identity, readInfo);
-  if (auth !== 'trusted') return undefined;
-  const files = keyFiles(folder, environment?.server === 'incus' ? 'incus' : 'lxd');
-  for (const [file, text] of [
-    [files.keyFile, identity.key],
-    [files.certificate, identity.certificate],
-  ] as const) {
-    if (hasOtherText(file, text)) keepAsOld(file);
-    createKeyFile(file, text);
-  }
-  return { endpoint, fingerprint: pin, ...files, isNew: true };
+/** The access of a run that was interrupted after the server had accepted its token, unless that is the configured key. */
+export async function resumeEnrolment(folder: string, configured: Omit<LxdAccess, 'endpoint'> = {}) {
+  const pending = readPendingKey(folder);
+  const current = tryReadIdentity(configured);
+  if (!pending?.identity || (current && hasKey(pending, current)) || !(await isTrusted(pending))) return undefined;
+  const access = lendPendingKey(folder, pending, pending.identity);
+  return pending.pin === undefined ? { ...access, caFile: configured.caFile, serverName: pending.serverName } : access;
 }
 
 /** The first address at which the server of the token answers. */
@@ -82,26 +81,10 @@ async function findServer(endpoints: readonly string[], { addresses, fingerprint
   });
 }
 
-async function withServer<T>(
-  endpoint: string,
-  pin: string,
-  identity: Identity,
-  use: (server: LxdServer) => Promise<T>,
-) {
-  const server = new LxdServer({ endpoint, pin, identity, maxBodyBytes: MAX_BODY_BYTES, title: 'the server' });
-  try {
-    return await use(server);
-  } finally {
-    await server.close();
-  }
-}
-
-const readInfo = (server: LxdServer) => server.get<ServerInfo>('/1.0', AbortSignal.timeout(TIMEOUT_MS));
-
 /** @returns the reason if the server refuses the token */
-async function redeem(token: TrustToken, server: LxdServer): Promise<string | undefined> {
-  // Incus 7.5 shows no extensions to an untrusted client.
-  const extensions = (await readInfo(server)).api_extensions ?? [];
+async function redeem(token: TrustToken, client: Client): Promise<string | undefined> {
+  // Incus 6.0.7 and newer show no extensions to an untrusted client.
+  const extensions = (await readInfo(client)).api_extensions ?? [];
   // Incus has always used `trust_token`, and has no extension for it. LXD 5.0 takes the token as the password.
   const mayBeOldLxd = extensions.length > 0 && !extensions.includes('explicit_trust_token');
   const keys = mayBeOldLxd ? ['trust_token', 'password'] : ['trust_token'];
@@ -112,7 +95,7 @@ async function redeem(token: TrustToken, server: LxdServer): Promise<string | un
         body: { type: 'client', ...Object.fromEntries(keys.map((key) => [key, token.text])) },
       };
   try {
-    await server.send({ method: 'POST', ...request }, AbortSignal.timeout(TIMEOUT_MS));
+    await send(client, { method: 'POST', ...request });
     return undefined;
   } catch (error) {
     // Without an answer, the server may have taken the key.
@@ -124,8 +107,13 @@ async function redeem(token: TrustToken, server: LxdServer): Promise<string | un
   }
 }
 
+/** LXD 5.21.7 requires unique names. */
+const NAME_IN_USE =
+  'the server already has a certificate with the name in this token: create a token with another --name';
+
 function explainRefusal({ expiresAtMs }: TrustToken, error: unknown): string {
   const reason = describeError(error);
+  if (/answered 409/.test(reason)) return NAME_IN_USE;
   // The server forgets an expired token after a while, and then treats it like an unknown one.
   const isUnknown = codeOf(error) === 'forbidden' || /pending (TLS )?identity/i.test(reason);
   if (/expired/.test(reason) || (isUnknown && expiresAtMs !== undefined && expiresAtMs < Date.now()))
@@ -135,16 +123,10 @@ function explainRefusal({ expiresAtMs }: TrustToken, error: unknown): string {
     : `the server did not accept the token: ${reason}`;
 }
 
-const keyFiles = (folder: string, name: string) => ({
-  certificate: join(folder, `${name}.crt`),
-  keyFile: join(folder, `${name}.key`),
-});
-
-async function findTrustedKey(endpoint: string, fingerprint: string, folder: string) {
-  for (const files of ['lxd', 'incus'].map((name) => keyFiles(folder, name))) {
+async function findTrustedKey(server: Client, candidates: readonly NonNullable<Options['configured']>[]) {
+  for (const { certificate = '', keyFile = '' } of candidates) {
     try {
-      const identity = readIdentity(files.certificate, files.keyFile);
-      if ((await withServer(endpoint, fingerprint, identity, readInfo)).auth === 'trusted') return files;
+      if (await isTrusted({ ...server, identity: readIdentity(certificate, keyFile) })) return { certificate, keyFile };
     } catch {
       // There is no such key, or the server no longer answers. The caller reports the refusal of the token.
     }

@@ -11,7 +11,7 @@ export interface LxdAccess {
   /** Without a fingerprint, these verify the server. */
   readonly serverName?: string | undefined;
   readonly caFile?: string | undefined;
-  /** Whether the key was created with a token, and the configuration may still name another one. */
+  /** Whether this is the pending key of a token, and the configuration may still name another one. */
   readonly isNew?: boolean;
 }
 

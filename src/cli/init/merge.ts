@@ -8,14 +8,13 @@ export interface Merged {
   readonly added: readonly string[];
 }
 
-/** Adds the missing sources and entries, the settings and a new key to a configuration. Other text is kept. */
+/** Adds the missing sources and entries and the settings to a configuration. Other text is kept. */
 export function mergeConfig(
   oldText: string,
   discovery: Discovery,
   settings: Settings,
   additions: readonly Addition[],
 ): Merged {
-  const { access, lxd } = discovery;
   const document = parseDocument(oldText);
   const oldSources = document.get('sources');
   const discoveredSources = parseDocument(renderConfig(discovery)).get('sources') as YAMLMap;
@@ -23,9 +22,7 @@ export function mergeConfig(
   const sources = discoveredSources.items.filter(({ key }) => !isMap(oldSources) || !oldSources.has(String(key)));
   if (isMap(oldSources)) oldSources.items.push(...sources);
   else document.set('sources', discoveredSources);
-  const identity = access.isNew && { certificate: access.certificate, key_file: access.keyFile };
   const ofSources = {
-    [lxd.server]: identity || undefined,
     ceph: { monitor_keyring: discovery.cephKeyring },
     probes: lacksAccess ? { lxd: lxdKeys(discovery) } : undefined,
   };

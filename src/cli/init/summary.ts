@@ -91,15 +91,9 @@ export function describeDiscovery(
         ]
       : []),
     '',
-    ...describeRights(lxd.rights, lxd.server, suggestCommand('init --token -', file)),
-    ...(discovery.newInternetProbes ? INTERNET_RIGHTS : []),
+    ...describeRights(lxd.rights, lxd.server, suggestCommand('init --read-only', file)),
   ].map(printable);
 }
-
-const INTERNET_RIGHTS = [
-  'The exception is the internet probe: it runs curl or wget in its instances once a minute, which a read-only identity may not do.',
-  'Before you limit the identity, give sources.probes.lxd its own certificate. See "Programs in instances" in SECURITY.md.',
-];
 
 /** These sources have one target for each member. */
 const sourcesOfMembers = ['node', 'bmc', 'ovn'];

@@ -72,7 +72,7 @@ const notSetUp: NotVerified = {
   subject: 'whether instances reach the internet and resolve names',
   reason: 'no probe runs in an instance',
   remedy:
-    'run `rackwatch init --internet URL --internet URL` with two unrelated sites. With a read-only identity, use the heartbeat in "Monitor your services" instead',
+    'run `rackwatch init --internet URL --internet URL` with two unrelated sites. To run no program in an instance, use the heartbeat in "Monitor your services" instead',
   input: 'internet-probe',
 };
 

@@ -103,7 +103,10 @@ export class InstanceFinder {
 
 const keyOf = ({ name, project }: Pick<Instance, 'name' | 'project'>): string => `${project}/${name}`;
 
-function matchesRule({ config = {}, name = '*', profile, project = '*' }: InstanceRule, instance: Instance): boolean {
+export function matchesRule(
+  { config = {}, name = '*', profile, project = '*' }: InstanceRule,
+  instance: Instance,
+): boolean {
   const { expanded_config: actual, profiles } = instance;
   return (
     matchesWildcard(project, instance.project) &&

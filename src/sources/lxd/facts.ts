@@ -106,8 +106,8 @@ export interface LxdFacts extends LimitFacts, HostDriveFacts, HostNetworkFacts, 
   readonly placementGroups: readonly PlacementGroupFacts[];
   /** Whether `instances.placement.scriptlet` chooses the members of instances. */
   readonly placementScriptlet: true;
-  /** Whether the read-only scriptlet applies, so that Incus accepts the event stream but sends nothing on it. */
-  readonly eventsWithheld: true;
+  /** Under the read-only scriptlet: whether Incus accepts the event stream, but sends nothing on it. */
+  readonly eventsWithheld: boolean;
   readonly pools: readonly StoragePoolFacts[];
   /** Unreadable storage pools: local pools on member targets, shared pools on the target `cluster`. */
   readonly failedPools: readonly FailedPoolFacts[];

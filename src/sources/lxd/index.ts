@@ -13,10 +13,9 @@ import {
 } from '../../engine/source.ts';
 import { pinnedAcmeAdvice, usesAcme } from '../../protocols/lxd/acme.ts';
 import { type ServerName, serverTitles } from '../../protocols/lxd/api.ts';
-import { ROUTING_COMMAND } from '../../protocols/lxd/authorization.ts';
 import { LxdCluster } from '../../protocols/lxd/cluster.ts';
 import type { LxdMember } from '../../protocols/lxd/member.ts';
-import { currentRights, describeAccess, type Rights } from '../../protocols/lxd/rights.ts';
+import { adviseOnLimit, currentRights, describeAccess, type Rights } from '../../protocols/lxd/rights.ts';
 import { readIdentity } from '../../protocols/tls/identity.ts';
 import { buckets } from './collectors/buckets.ts';
 import { certificates } from './collectors/certificates.ts';
@@ -60,16 +59,13 @@ function describeRoutes({ routes }: LxdMember): readonly string[] {
 }
 
 function adviseOnRights(rights: Rights): string {
-  const { credential, isRestricted, readOnlyBy, scope } = rights;
+  const { credential, hasReadOnlyKeys, scope } = rights;
   const access = `this identity ${describeAccess(rights)}`;
+  const limit = adviseOnLimit(rights, 'rackwatch init --read-only');
+  if (limit) return `${access}: ${limit}`;
   if (scope === 'read-only') return access;
-  if (scope === 'unrouted' && !isRestricted) return `${access}: run \`${ROUTING_COMMAND}\``;
-  const remedy = {
-    group: 'use one with the entitlement viewer',
-    scriptlet: 'use a read-only certificate (see docs/guides/permissions.md)',
-    none: scope === 'projects' ? '' : 'use a restricted certificate',
-  }[readOnlyBy ?? 'none'];
-  return `${access}: protect its ${credential === 'certificate' ? 'key' : credential}${remedy && `, or ${remedy}`}`;
+  const remedy = scope === 'full' && !hasReadOnlyKeys ? ', or use a restricted certificate' : '';
+  return `${access}: protect its ${credential === 'certificate' ? 'key' : credential}${remedy}`;
 }
 
 const profile: Omit<SourceProfile, 'title'> = {

@@ -1,6 +1,9 @@
 export const PASSWORD = 'hunter2';
 export const TOPIC = 'http://127.0.0.1:2586/hunter2';
 
+/** The question after the token, on a server without read-only keys. */
+export const keepFullAccess = ['Keep full access', 'y'] as const;
+
 /** The questions of `init` about notifications and probes, and the answers of the lab of the first steps. */
 export const firstDialogue = (mailServer: string, webhook: string) =>
   [

@@ -115,14 +115,22 @@ async function findFingerprint({ certificate, endpoint, token }: CliOptions): Pr
   return (await shakeHands(endpoint).catch(() => undefined))?.fingerprint;
 }
 
-/** Runs `init` in this process. Without `answers`, it runs as with --yes, and with the server's `--fingerprint`. */
+/**
+ * Runs `init` in this process. Without `answers`, it runs as with --yes, and with the server's `--fingerprint`.
+ * `--full-access` is the default, because most servers of the tests have no read-only keys.
+ */
 export async function runInit(options: CliOptions, surroundings: Surroundings = {}, answers?: readonly string[]) {
   const file = options.config ?? temporaryFile('rackwatch.yaml');
   const lookups = surroundings.lookups ?? fakeLookups(surroundings, dirname(file));
   const { host = hostWithoutSystemd, isTerminal } = surroundings;
   const fingerprint = answers ? undefined : await findFingerprint(options);
   const run = (prompt: Prompt) =>
-    setUp({ ...(fingerprint && { fingerprint }), ...options, config: file }, prompt, lookups, host);
+    setUp(
+      { 'full-access': !options['read-only'], ...(fingerprint && { fingerprint }), ...options, config: file },
+      prompt,
+      lookups,
+      host,
+    );
   const { output, result: code } = await converse(answers, run, isTerminal);
   const text = readFileSync(file, 'utf8');
   return { file, folder: dirname(file), text, config: parse(text), output, code };

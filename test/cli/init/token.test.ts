@@ -76,7 +76,7 @@ test.each([
     token,
     {},
     ['/1.0/certificates', { type: 'client', trust_token: token }],
-    /permission add monitoring server viewer/,
+    /has write access: to replace it with a read-only key, run "init"\.$/,
   ],
   [
     'an identity',

@@ -1,12 +1,14 @@
 import { once } from 'node:events';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { fingerprintOfFile } from '../../../src/protocols/tls/fingerprint.ts';
 import { freePort } from '../../support/free-port.ts';
 import { until } from '../../support/labs/lab.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 import { runCommand } from '../run-command.ts';
+import { listKeyFiles } from './read-only-key.ts';
 import { runInit } from './run-init.ts';
 
 interface Content {
@@ -41,13 +43,20 @@ export function testTokens(server: 'lxd' | 'incus', client: (...args: string[]) 
     expect((await runInit({ token, config: file })).output).toContain('but the server already trusts');
   });
 
-  test('a new token replaces the key, and keeps the old one', async () => {
+  test('a new token replaces the key, on the server and on the disk', async () => {
     const { file, folder } = await runInit({ token: await newToken() });
-    const read = (name: string) => readFileSync(join(folder, name), 'utf8');
-    const oldKey = read(`${server}.key`);
+    const oldId = fingerprintOfFile(join(folder, `${server}.crt`)).slice(0, 12);
+    expect(await client('config', 'trust', 'list')).toContain(oldId);
     const { output } = await runInit({ token: await newToken('--restricted', '--projects', 'web'), config: file });
     expect(output).toContain('can change everything in its projects (web)');
-    expect([read(`${server}.key.old`), read(`${server}.key`) === oldKey]).toEqual([oldKey, false]);
+    expect(await client('config', 'trust', 'list')).not.toContain(oldId);
+    expect(listKeyFiles(folder)).toEqual([`${server}.crt`, `${server}.key`]);
+  });
+
+  test('a script is told that the server has no default before its token is used', async () => {
+    const token = await newToken();
+    await expect(runInit({ token, 'full-access': false })).rejects.toThrow(/--full-access.*has not been used/s);
+    expect((await runInit({ token })).output).toContain('has write access');
   });
 
   test('a wrong fingerprint or secret is refused, and addresses that do not answer are skipped', async () => {

@@ -1,19 +1,31 @@
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { incus } from '../../../src/sources/lxd/index.ts';
+import { runInit } from '../../cli/init/run-init.ts';
 import { watch } from '../../sources/lxd/drill.ts';
 import { type CertificateKind, incusLab } from '../../support/labs/incus.ts';
 import { describeLab, until } from '../../support/labs/lab.ts';
 import { type Dump, doctor, dump, startRackwatch } from '../../support/labs/rackwatch.ts';
-import { applyReadOnlyRecipe } from '../../support/labs/read-only.ts';
 
 const DRILL_MS = 300_000;
 vi.setConfig({ testTimeout: DRILL_MS });
 
 const lab = incusLab('75');
 const links = [{ device: 'incbr*', role: 'bridge' }];
-const config = (kind: CertificateKind) => ({
+/** The files of the key that `init --read-only` has created. */
+const viewerKey = { certificate: '', key_file: '' };
+const config = (kind: CertificateKind | 'viewer') => ({
   scrape_timeout: '30s',
-  sources: { incus: { ...lab.source(kind), links, min_age: '0s', timeout: '30s' } },
+  sources: {
+    incus: {
+      ...(kind === 'viewer' ? { ...lab.source(), ...viewerKey } : lab.source(kind)),
+      links,
+      min_age: '0s',
+      timeout: '30s',
+    },
+  },
 });
 const findFailed = ({ page }: Dump) =>
   [
@@ -30,7 +42,10 @@ const collectors = incus.collectors.map(({ name }) => name).sort();
 describeLab('incus75', () => {
   beforeAll(async () => {
     await lab.start();
-    await applyReadOnlyRecipe('75', 'm1', lab.source('viewer').certificate);
+    const token = await lab.incus('m1', 'config', 'trust', 'add', 'rackwatch');
+    const folder = mkdtempSync(join(tmpdir(), 'viewer-'));
+    await runInit({ token, 'read-only': true, config: join(folder, 'rackwatch.yaml') });
+    Object.assign(viewerKey, { certificate: join(folder, 'incus.crt'), key_file: join(folder, 'incus.key') });
   }, DRILL_MS);
   afterAll(() => lab.stop(), DRILL_MS);
 

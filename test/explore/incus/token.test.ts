@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, vi } from 'vitest';
-import { testReadOnlyRecipe } from '../../cli/init/read-only-recipe.ts';
+import { testReadOnlyCluster } from '../../cli/init/read-only-cluster.ts';
 import { testTokens } from '../../cli/init/with-server.ts';
 import { incusLab } from '../../support/labs/incus.ts';
 import { describeLab } from '../../support/labs/lab.ts';
@@ -12,5 +12,5 @@ describeLab('incus75', () => {
   afterAll(lab.stop);
 
   testTokens('incus', (...args) => lab.incus('m2', ...args));
-  testReadOnlyRecipe('75');
+  testReadOnlyCluster('75');
 });

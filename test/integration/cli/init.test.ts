@@ -10,7 +10,7 @@ import { parse } from 'yaml';
 import { chooseAccess, parseEndpoint } from '../../../src/cli/init/access.ts';
 import { askUser } from '../../../src/cli/init/prompt.ts';
 import { type DemoRack, startDemoRack } from '../../../src/demo/index.ts';
-import { runInit, withoutProbes } from '../../cli/init/run-init.ts';
+import { fakeLookups, runInit, withoutProbes } from '../../cli/init/run-init.ts';
 import { configFile, main } from '../../cli/program.ts';
 import { runCommand } from '../../cli/run-command.ts';
 import { shortRunFlags } from '../../support/node-flags.ts';
@@ -125,7 +125,10 @@ test.each([
   [['--config', '/dev/null/x'], '/dev/null/x cannot be written: /dev/null is not a directory'],
   [['--endpoint', 'y'], 'invalid LXD or Incus endpoint: y: use https://HOST:8443 or unix:///PATH/unix.socket'],
   [['--endpoint', 'http://192.0.2.1:8443'], 'invalid LXD or Incus endpoint: http://192.0.2.1:8443'],
-  [['--certificate', '/nowhere/lxd.crt'], '/nowhere/lxd.crt does not exist: the commands above create it'],
+  [
+    ['--certificate', '/nowhere/lxd.crt'],
+    '/nowhere/lxd.crt does not exist. With a trust token, init --token creates its own key',
+  ],
 ])('rejects %j before any request', async (args, reason) => {
   // No server listens there, which would cause another message.
   const { code, stderr } = await runCommand(
@@ -166,7 +169,8 @@ test.each([
   ['y\n', /invalid LXD or Incus endpoint: y/],
 ])('ends with a message if the input ends after %j', async (input, reason) => {
   const prompt = askUser(Readable.from([input]), new PassThrough());
-  await expect(chooseAccess({}, prompt, temporaryFolder())).rejects.toThrow(reason);
+  const context = { config: undefined, folder: temporaryFolder(), lookups: fakeLookups({}), prompt };
+  await expect(chooseAccess({}, context, async () => undefined)).rejects.toThrow(reason);
 });
 
 test('uses the answers of a pipe that has ended, and shows the questions', async () => {

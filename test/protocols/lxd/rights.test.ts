@@ -1,18 +1,22 @@
+import { readFileSync } from 'node:fs';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ServerInfo } from '../../../src/protocols/lxd/api.ts';
-import { ROUTING_COMMAND, scriptletCommand } from '../../../src/protocols/lxd/authorization.ts';
-import { readRights } from '../../../src/protocols/lxd/rights.ts';
+import { describeAccess, getsAllEvents, readRights } from '../../../src/protocols/lxd/rights.ts';
+import { parseScriptlet, renderScriptlet, type ScriptletEntry } from '../../../src/protocols/lxd/scriptlet.ts';
 import { createIdentity } from '../../../src/self-signed.ts';
-import { commandsInManual } from '../../support/labs/read-only.ts';
+import { oldRecipe } from '../../cli/init/old-recipe.ts';
 
 const { certificate, fingerprint } = await createIdentity({ commonName: 'rackwatch', usage: 'client' });
-const recipe = commandsInManual('Read-only access on Incus').split('"')[1]?.replace('FINGERPRINT', fingerprint) ?? '';
+const recipe = oldRecipe(fingerprint);
+const entry: ScriptletEntry = { name: 'rackwatch-1', fingerprint, read: ['can_view'], exec: ['instance:infra/frr1'] };
+const scriptlet = renderScriptlet([{ ...entry, fingerprint: 'abc', exec: [] }, entry]);
 
 const incus6 = ['authorization_scriptlet'];
 const incus7 = [...incus6, 'authorization_client_routing'];
 
 /** @param answer the entry of the certificate, or LXD's identity */
-async function scopeOf(extensions: readonly string[], config: object, answer: object | undefined, overrides = {}) {
+async function rightsOf(extensions: readonly string[], config: object, answer: object | undefined, overrides = {}) {
   const info = {
     api_extensions: extensions,
     auth_user_name: fingerprint,
@@ -22,20 +26,35 @@ async function scopeOf(extensions: readonly string[], config: object, answer: ob
     ...overrides,
   } as unknown as ServerInfo;
   const client = { clientCertificate: certificate, usesSocket: false };
-  return (await readRights(async <T>() => answer as T, client, info)).scope;
+  return readRights(async <T>() => answer as T, client, info);
 }
 
-test('init prints the commands of the manual', () => {
-  expect(commandsInManual('Read-only access on Incus')).toContain(scriptletCommand('FINGERPRINT').join('\n'));
-  expect(commandsInManual('Read-only access on Incus')).toContain(ROUTING_COMMAND);
+const scopeOf = async (...args: Parameters<typeof rightsOf>) => (await rightsOf(...args)).scope;
+
+test('any names survive in the scriptlet of init', () =>
+  fc.assert(
+    fc.asyncProperty(fc.array(fc.string({ unit: 'binary' })), async (exec) => {
+      const text = renderScriptlet([{ ...entry, exec }]);
+      expect([parseScriptlet(text), text.split('\n').length]).toEqual([[{ ...entry, exec }], 12]);
+    }),
+  ));
+
+test.each([
+  [['can_view'], false],
+  [['can_view', 'can_view_events'], true],
+] as const)('an entry with %j gets events: %s', async (read, getsEvents) => {
+  const config = { 'authorization.scriptlet': renderScriptlet([{ ...entry, read: [...read] }]) };
+  const rights = await rightsOf(incus7, { ...config, 'authorization.client.tls': 'scriptlet' }, { restricted: false });
+  expect(describeAccess(rights)).toMatch(/^can only read .*, and run programs in infra\/frr1$/);
+  expect(getsAllEvents(rights)).toBe(getsEvents);
 });
 
 test.each([
-  [{}, false, 'unrouted'],
+  [{}, false, 'full'],
   [{ tls: 'scriptlet' }, false, 'read-only'],
   [{ default: 'scriptlet' }, false, 'read-only'],
-  [{ default: 'scriptlet', tls: 'allow' }, false, 'unrouted'],
-  [{ 'tls-restricted': 'scriptlet' }, false, 'unrouted'],
+  [{ default: 'scriptlet', tls: 'allow' }, false, 'full'],
+  [{ 'tls-restricted': 'scriptlet' }, false, 'full'],
   [{ tls: 'openfga' }, false, 'unknown'],
   [{ tls: 'scriptlet' }, true, 'projects'],
   [{ 'tls-restricted': 'scriptlet' }, true, 'read-only'],
@@ -46,7 +65,11 @@ test.each([
 });
 
 test.each([
-  ['the text of the manual', recipe, 'read-only'],
+  ['the text of init', scriptlet, 'read-only'],
+  ["only a replica's key", scriptlet.replace(fingerprint, 'def'), 'full'],
+  ['an edited entry', scriptlet.replaceAll('"can_view"', '"can_edit"'), 'unknown'],
+  ['edited code', scriptlet.replace(' and object in key["exec"]', ''), 'unknown'],
+  ['the text of the older manual', recipe, 'read-only'],
   [
     'other quotes, line ends and a comment',
     `# ours\n${recipe}\n`.replaceAll("'", '"').replaceAll('\n', '\r\n'),
@@ -76,9 +99,17 @@ test.each([
 test.each([
   [['viewer', 'can_view_metrics'], 'read-only'],
   [['viewer', 'can_exec'], 'permissions'],
+  [['viewer', 'admin'], 'full'],
   [undefined, 'unknown'],
 ])('an LXD identity with %j has the scope %s', async (entitlements, scope) => {
   const permissions = entitlements?.map((entitlement) => ({ entitlement, url: '/1.0' }));
   const identity = { fine_grained: true, effective_permissions: permissions };
   expect(await scopeOf(['access_management_tls'], {}, identity)).toBe(scope);
+});
+
+test('the identity that init has created on LXD 5.21.7 reads, gets events, and runs programs in its instances', async () => {
+  const recording = readFileSync(new URL('../../fixtures/lxd-5.21.7/current-identity.json', import.meta.url), 'utf8');
+  const rights = await rightsOf(['access_management_tls'], {}, JSON.parse(recording));
+  expect(describeAccess(rights)).toBe('can only read (viewer on /1.0), and run programs in web/w1, web/w2, web/w3');
+  expect(getsAllEvents(rights)).toBe(true);
 });

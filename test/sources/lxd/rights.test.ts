@@ -2,12 +2,13 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { toWatchedTarget } from '../../../src/checks/watching/targets.ts';
 import { factsView } from '../../../src/engine/insight.ts';
 import { LxdCluster } from '../../../src/protocols/lxd/cluster.ts';
+import { renderScriptlet } from '../../../src/protocols/lxd/scriptlet.ts';
 import { createIdentity } from '../../../src/self-signed.ts';
 import { incus } from '../../../src/sources/lxd/index.ts';
 import { listAllNotVerified } from '../../../src/verdict/text/not-verified.ts';
 import { findingsOf, inputOf } from '../../checks/judging.ts';
+import { oldRecipe } from '../../cli/init/old-recipe.ts';
 import { generousTimeout } from '../../support/eventually.ts';
-import { commandsInManual } from '../../support/labs/read-only.ts';
 import { collectOnce } from './collect.ts';
 import { type Answers, cluster, serveLxd } from './fake-cluster.ts';
 
@@ -15,7 +16,7 @@ const { certificate, fingerprint } = await createIdentity({ commonName: 'rackwat
 const info = cluster['/1.0'] as { environment: object };
 
 const full = { 'core.https_address': ':8443' };
-const scriptlet = commandsInManual('Read-only access on Incus').split('"')[1]?.replace('FINGERPRINT', fingerprint);
+const scriptlet = renderScriptlet([{ name: 'rackwatch-1', fingerprint, read: ['can_view'], exec: [] }]);
 const unrouted = { ...full, 'authorization.scriptlet': scriptlet };
 const readOnly = { ...unrouted, 'authorization.client.tls': 'scriptlet' };
 
@@ -38,10 +39,16 @@ function withCertificate(server: 'lxd' | 'incus', config: object, restricted = f
 }
 
 test.each([
-  ['lxd', full, false, /has write access: protect its key, or use one with the entitlement viewer$/],
-  ['incus', full, false, /has write access: .*docs\/guides\/permissions\.md/],
-  ['incus', unrouted, false, /still has write access .*: run `incus config set authorization\.client\.tls=scriptlet`$/],
-  ['incus', readOnly, false, /^this identity can only read/],
+  ['lxd', full, false, /has write access: to replace it with a read-only key, run "rackwatch init --read-only"$/],
+  ['incus', full, false, /has write access: .*"rackwatch init --read-only"$/],
+  ['incus', unrouted, false, /has write access \(Incus does not apply .*"rackwatch init --read-only"$/],
+  ['incus', readOnly, false, /^this identity can only read [^:]*$/],
+  [
+    'incus',
+    { ...readOnly, 'authorization.scriptlet': oldRecipe(fingerprint) },
+    false,
+    /can lift this limit.*--read-only/,
+  ],
   ['incus', {}, false, /may have write access/],
   ['incus', {}, true, /can change everything in its projects \(web\)/],
 ] as const)('doctor says what the identity can do on %s: case %#', async (server, config, restricted, advice) => {
@@ -100,4 +107,12 @@ test.each([
     'incus',
   );
   expect(notMonitored.includes('cannot tell a crash from a requested stop')).toBe(isListed);
+});
+
+test('a scriptlet that allows the events does not list them as missing, although it refuses the warnings', async () => {
+  const entry = { name: 'rackwatch-1', fingerprint, read: ['can_view' as const, 'can_view_events' as const], exec: [] };
+  const config = { ...readOnly, 'authorization.scriptlet': renderScriptlet([entry]) };
+  const { notMonitored } = await judge({ ...withCertificate('incus', config), [paths.warnings]: 403 }, '', 'incus');
+  expect(notMonitored).toContain('the data of warnings');
+  expect(notMonitored).not.toContain('cannot tell a crash from a requested stop');
 });

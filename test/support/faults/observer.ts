@@ -17,7 +17,18 @@ export async function setUpRackwatch() {
   const folder = mkdtempSync(join(tmpdir(), 'rackwatch-faults-'));
   const file = join(folder, 'rackwatch.yaml');
   const token = (await incusLab('106').incus('m1', 'config', 'trust', 'add', 'rackwatch')).trim();
-  await runIn(namespaceOf('lan'), process.execPath, program, 'init', '--yes', '--token', token, '--config', file);
+  await runIn(
+    namespaceOf('lan'),
+    process.execPath,
+    program,
+    'init',
+    '--yes',
+    '--full-access',
+    '--token',
+    token,
+    '--config',
+    file,
+  );
   const config = parse(readFileSync(file, 'utf8'));
   const { incus, probes } = config.sources;
   config.sources.frr = {

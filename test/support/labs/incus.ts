@@ -13,11 +13,8 @@ export type Member = 'm1' | 'm2' | 'm3';
 /** `s1` is the standalone server. */
 type Server = Member | 's1';
 
-/**
- * `mweb` has the type metrics and is restricted to the project web. `untrusted` is unknown to the server. `viewer` is
- * meant for `applyReadOnlyRecipe`, and only exists for 7.5.
- */
-export type CertificateKind = 'client' | 'metrics' | 'restricted' | 'mweb' | 'untrusted' | 'viewer';
+/** `mweb` has the type metrics and is restricted to the project web. `untrusted` is unknown to the server. */
+export type CertificateKind = 'client' | 'metrics' | 'restricted' | 'mweb' | 'untrusted';
 
 /** A cluster of three members with two containers each. */
 export interface IncusLab {

@@ -26,7 +26,7 @@ export function testInternetOutages(release: 'lxd' | '6' | '7'): void {
     const urls = ['--internet', 'a.example.net', '--internet', 'b.example.org'];
     // The least rights that a certificate can have.
     const token = await step('token', '--restricted', '--projects', 'default');
-    const installation = install(['--token', token, ...urls], folder, { answers });
+    const installation = install(['--full-access', '--token', token, ...urls], folder, { answers });
     output = installation.output;
     rackwatch = await installation.serve();
   }, 900_000);

@@ -6,7 +6,6 @@ import type { ReportResponse } from '../../../src/http/responses/report.ts';
 import { script } from './lab.ts';
 import { install, record } from './ordinary-work/watch.ts';
 import type { Rackwatch } from './rackwatch.ts';
-import { applyReadOnlyRecipe } from './read-only.ts';
 
 const UNKNOWN_REASON = 'warning InstanceStopUnexplained';
 /** The only instance that the owner leaves stopped without `may_stop`. */
@@ -32,8 +31,8 @@ export function testOrdinaryWork(release: 'lxd' | '6' | '7', { isReadOnly = fals
 
   beforeAll(async () => {
     await work('morning');
-    ({ serve } = install(['--yes', '--token', (await work('token')).trim()], folder));
-    if (isReadOnly && release !== 'lxd') await applyReadOnlyRecipe(release, 's1', join(folder, 'incus.crt'));
+    const access = isReadOnly ? '--read-only' : '--full-access';
+    ({ serve } = install(['--yes', access, '--token', (await work('token')).trim()], folder));
     rackwatch = await serve();
     day = record(() => rackwatch.url);
   }, 900_000);

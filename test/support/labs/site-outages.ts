@@ -33,7 +33,10 @@ export function testSiteOutages(release: 'lxd' | '6' | '7'): void {
 
   async function watch(namespace?: string): Promise<Watcher> {
     const folder = mkdtempSync(join(root, 'host-'));
-    const { output, serve } = install(['--token', await step('token')], folder, { answers, namespace });
+    const { output, serve } = install(['--full-access', '--token', await step('token')], folder, {
+      answers,
+      namespace,
+    });
     const rackwatch = await serve();
     return { output, rackwatch, day: record(() => rackwatch.url) };
   }

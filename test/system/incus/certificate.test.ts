@@ -1,7 +1,7 @@
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { testReadOnlyRecipe } from '../../cli/init/read-only-recipe.ts';
+import { testReadOnlyCluster } from '../../cli/init/read-only-cluster.ts';
 import { runInit, runTrust, withoutProbes } from '../../cli/init/run-init.ts';
 import { startRackwatch } from '../../cli/program.ts';
 import { runCommand } from '../../cli/run-command.ts';
@@ -39,14 +39,13 @@ async function issue(name: string, issuer?: Files): Promise<Files> {
 const countUp = (metrics: string): number => metrics.match(/^rackwatch_target_up\{.*\} 1$/gm)?.length ?? 0;
 const readOnce = async (file: string) => countUp((await runCommand('dump', '--config', file)).stdout);
 
-for (const release of ['7', '6'] as const)
-  describeLab(`incus${release}`, () => {
-    const lab = incusLab(release);
-    beforeAll(lab.start, 400_000);
-    afterAll(lab.stop);
+describeLab('incus7', () => {
+  const lab = incusLab('7');
+  beforeAll(lab.start, 400_000);
+  afterAll(lab.stop);
 
-    testReadOnlyRecipe(release);
-  });
+  testReadOnlyCluster('7');
+});
 
 describeLab(['incus6', 'key tools'], () => {
   const lab = incusLab('6');

@@ -7,6 +7,7 @@ import type { ConfigFile } from '../config-file.ts';
 import { configuredAccess } from '../configured-access.ts';
 import type { Search } from '../discover.ts';
 import { askEndpoint } from '../endpoints.ts';
+import { withNewKey } from '../keys/connections.ts';
 import type { Prompt } from '../prompt.ts';
 import type { Discovery } from '../render.ts';
 import { findMovedBmcs } from './bmcs.ts';
@@ -26,7 +27,12 @@ import { applyChanges, type Change, listSettings } from './settings.ts';
  */
 export async function offerUpdates(file: ConfigFile, discovery: Discovery, search: Search, prompt: Prompt) {
   const { bmcAddresses, lookups } = search;
-  const read = (): UpdateInput => ({ config: file.load(), settings: listSettings(file.read()), discovery, lookups });
+  const read = (): UpdateInput => ({
+    config: withNewKey(file.load(), discovery.access),
+    settings: listSettings(file.read()),
+    discovery,
+    lookups,
+  });
   if (await isOtherCluster(read())) return file.load();
   const offer = async (title: string, changes: readonly Change[]): Promise<boolean> => {
     if (changes.length === 0) return false;

@@ -53,14 +53,14 @@ export const events: ClusterCollector = {
     const { info } = await client.topology(signal);
     await Promise.race([connectAttempt, delay(MAX_CONNECT_WAIT_MS, signal)]);
     if (feed.isRefused && feed.failure) await throwRefusal(feed.failure, 'events', client, signal);
-    const isWithheld = scriptletOf(info) !== '' && (await currentRights(client, signal)).scope === 'read-only';
+    const rights = scriptletOf(info) === '' ? undefined : await currentRights(client, signal);
     emit(connected, {}, feed.isConnected ? 1 : 0);
     let otherCount = 0;
     for (const [action, count] of journal.countsByAction) if (!labelledActions.includes(action)) otherCount += count;
     for (const action of labelledActions) emit(lifecycleEvents, { action }, journal.countsByAction.get(action) ?? 0);
     emit(lifecycleEvents, { action: 'other' }, otherCount);
     return {
-      ...(isWithheld && { eventsWithheld: true }),
+      ...(rights?.scope === 'read-only' && { eventsWithheld: !rights.viewsEvents }),
       recentEvents: journal.recentEvents,
       changes: journal.changes,
       failedOperations: journal.failures,

@@ -1,6 +1,6 @@
 import type { LxdCluster } from '../../../protocols/lxd/cluster.ts';
 import { keyOf } from '../../../protocols/lxd/events/request.ts';
-import { currentRights, type Rights } from '../../../protocols/lxd/rights.ts';
+import { currentRights, getsAllEvents } from '../../../protocols/lxd/rights.ts';
 import type { InstanceFacts } from '../facts.ts';
 
 /*
@@ -10,9 +10,6 @@ import type { InstanceFacts } from '../facts.ts';
 
 /** The list can show a stop before its event arrives. A read that comes this much later decides. */
 const EVENT_DELAY_MS = 5000;
-
-/** The server withholds no event about the instances that these identities can list. */
-const scopesWithEvents: readonly Rights['scope'][] = ['full', 'unrouted', 'projects'];
 
 interface Sighting {
   readonly runningAtMs: number;
@@ -67,5 +64,4 @@ function lacksExplanation(instance: InstanceFacts, { runningAtMs }: Sighting, { 
 
 /** A server can also accept the stream, and omit all events or those of some projects. */
 const getsEvents = async ({ project }: InstanceFacts, client: LxdCluster, signal: AbortSignal): Promise<boolean> =>
-  client.journal.projectsWithEvents.has(project) ||
-  scopesWithEvents.includes((await currentRights(client, signal)).scope);
+  client.journal.projectsWithEvents.has(project) || getsAllEvents(await currentRights(client, signal));

@@ -72,12 +72,10 @@ const listIdle = (input: CheckInput, index: FaultIndex, others: readonly Gap[]):
   });
 
 /** Incus gives a viewer an empty stream and no error. If its settings are hidden, only the refused warnings reveal that. */
-const mayLackEvents = ({ denied, refused, source, target, up }: WatchedTarget, { facts }: CheckInput): boolean =>
-  up &&
-  (refused.includes('events') ||
-    (source === 'incus' &&
-      (denied.includes('warnings') ||
-        facts.of(lxdFacts).some((server) => server.target === target && server.facts.eventsWithheld))));
+function mayLackEvents({ denied, refused, source, target, up }: WatchedTarget, { facts }: CheckInput): boolean {
+  const isWithheld = facts.of(lxdFacts).find((server) => server.target === target)?.facts.eventsWithheld;
+  return up && (refused.includes('events') || (source === 'incus' && (isWithheld ?? denied.includes('warnings'))));
+}
 
 const listUnexpected = ({ refused, withheld }: WatchedTarget): readonly string[] =>
   refused.filter((collector) => !withheld?.includes(collector));

@@ -46,6 +46,8 @@ describe('the certificate of the server', () => {
 describe('a container with /etc/frr', () => {
   const routers = parseRouters(['infra/frr1']);
 
+  const keys = { forPrograms: async <Keys>(_: unknown, __: unknown, configured: Keys) => configured };
+
   const discoveryAt = (endpoint: string) =>
     ({ access: { endpoint }, endpoints: [endpoint], lxd: { routers } }) as unknown as Discovery;
 
@@ -65,14 +67,14 @@ describe('a container with /etc/frr', () => {
 
   test('runs no program with --yes', async () => {
     const { commands, discovery } = await startSilentRouters();
-    const { output, result } = await converse(undefined, (prompt) => offerRouters(discovery, prompt, undefined));
+    const { output, result } = await converse(undefined, (prompt) => offerRouters(discovery, prompt, keys, undefined));
     expect([result, commands]).toEqual([undefined, []]);
     expect(output).toContain('No. To say yes, add --router infra/frr1\n');
   });
 
   test('is no router unless FRR answers', async () => {
     const { commands, discovery } = await startSilentRouters();
-    const { output, result } = await converse(undefined, (prompt) => offerRouters(discovery, prompt, routers));
+    const { output, result } = await converse(undefined, (prompt) => offerRouters(discovery, prompt, keys, routers));
     expect(commands.join()).toContain('vtysh');
     expect([result, output]).toEqual([undefined, expect.stringContaining('frr1 was not added')]);
   });
@@ -86,7 +88,7 @@ describe('a container with /etc/frr', () => {
     } = configured.findLast(({ lxd }) => lxd)?.lxd ?? expect.unreachable();
     const discovery = { ...discoveryAt(endpoint), lxd: { routers: [] } } as unknown as Discovery;
     const given = parseRouters([`infra/${instance}`, `infra/${instance}`, 'no-such']);
-    const { output, result } = await converse(undefined, (prompt) => offerRouters(discovery, prompt, given));
+    const { output, result } = await converse(undefined, (prompt) => offerRouters(discovery, prompt, keys, given));
     expect(result?.routers).toEqual([{ name: instance, lxd: { project: 'infra', instance } }]);
     expect(output).toContain('no-such was not added');
   });

@@ -11,4 +11,7 @@ writeFileSync(`${folder}/client.crt`, readFileSync(certificate));
 writeFileSync(`${folder}/client.key`, readFileSync(key));
 const identity = `--certificate ${folder}/client.crt --key ${folder}/client.key`;
 const { fingerprint256 } = new X509Certificate(readFileSync(server));
-writeFileSync(`${folder}/options`, `--yes --endpoint ${endpoints[0]} ${identity} --fingerprint ${fingerprint256}`);
+writeFileSync(
+  `${folder}/options`,
+  `--yes --endpoint ${endpoints[0]} ${identity} --fingerprint ${fingerprint256} --full-access`,
+);

@@ -1,7 +1,14 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { parseDocument } from 'yaml';
-import { PASSWORD, probeDialogue, readLogin, startDialogue, TOPIC } from '../../../cli/init/first-dialogue.ts';
+import {
+  keepFullAccess,
+  PASSWORD,
+  probeDialogue,
+  readLogin,
+  startDialogue,
+  TOPIC,
+} from '../../../cli/init/first-dialogue.ts';
 import { adapt, block, firstCommands } from '../../../docs/recipes.ts';
 import { openHttpSink } from '../../../support/labs/http-sink.ts';
 import { describeLab, run, until } from '../../../support/labs/lab.ts';
@@ -20,6 +27,7 @@ const createToken = async () =>
   (await shell('s1', block('sh', /^lxc config trust add --name rackwatch$/m), '/')).trim().split('\n').at(-1) ?? '';
 
 const dialogue = [
+  keepFullAccess,
   ['How do you want to be notified', 'ntfy'],
   ['Topic URL', TOPIC],
   ['Access token', ''],

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, onTestFinished } from 'vitest';
 import { createIdentity } from '../../../../src/self-signed.ts';
-import { firstDialogue, PASSWORD, readLogin, TOPIC } from '../../../cli/init/first-dialogue.ts';
+import { firstDialogue, keepFullAccess, PASSWORD, readLogin, TOPIC } from '../../../cli/init/first-dialogue.ts';
 import { block } from '../../../docs/recipes.ts';
 import { openHttpSink } from '../../../support/labs/http-sink.ts';
 import { openInbox } from '../../../support/labs/inbox.ts';
@@ -44,7 +44,7 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
   onTestFinished(host.stop);
   const { dialogue, inbox, sink } = await openReceivers(host, ownAddress);
   const token = (await onCluster(tokenCommand)).trim().split('\n').at(-1) ?? '';
-  const { cwd, screen } = await start(host, [['Token', token], ...dialogue]);
+  const { cwd, screen } = await start(host, [['Token', token], keepFullAccess, ...dialogue]);
   expect([screen.includes(token.slice(0, 30)), screen.includes(PASSWORD)]).toEqual([false, false]);
   const url = `http://${network.address}:9947`;
   expect(screen).toContain(`${url}/`);
