@@ -63,7 +63,7 @@ scrape_configs:
       # Scrapes through the replica that listed the target, and adds the address of the replica to `instance`, so that the two
       # replicas produce different series. The rules remove `instance`; another label would duplicate all alerts.
       - source_labels: [__meta_url]
-        regex: http://([^/]+)/.*
+        regex: https?://([^/]+)/.*
         target_label: __address__
       - source_labels: [__param_target, __address__]
         separator: " by "

@@ -41,6 +41,7 @@ const definitions = {
       'fingerprint',
       'read-only',
       'full-access',
+      'listen',
       'router',
       'copy-ovn-key',
       'bmc',

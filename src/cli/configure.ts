@@ -21,6 +21,6 @@ export async function configure({ config: file = '', for: name }: CliOptions): P
   if (setup === 'debian') await installPackages(systemHost);
   const outcomes = writeSetup(setup, file, config, systemHost.root);
   if (setup === 'debian') print('', `Next: ${restartCommand}`);
-  else print('', ...(setup === 'existing' ? describeAdditions(file, config, outcomes) : describeWaysToStart(file)));
+  else print('', ...(setup === 'existing' ? describeAdditions(file, config) : describeWaysToStart(file)));
   return hasConflict(outcomes) ? 1 : 0;
 }

@@ -1,32 +1,72 @@
 import { randomBytes } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { chmodSync, chownSync, existsSync, mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { hashSync } from 'bcryptjs';
+import { compareSync, hashSync } from 'bcryptjs';
 import { isMap, parseDocument } from 'yaml';
+import { findPassword, METRICS_USER, metricsPasswordFileOf, OWN_USER, passwordFileOf } from '../config/logins.ts';
 import type { Config } from '../config/schema.ts';
+import { loadWebConfig } from '../http/web-config.ts';
 import { readText } from '../protocols/text-file.ts';
-import { createSecretsFolder } from './init/files.ts';
-import { findOwnPassword, OWN_USER, passwordFileOf } from './own-login.ts';
+import { chooseGroup } from './configure/written-files.ts';
 import { replaceFile } from './replace-file.ts';
 
 /** 120 random bits cannot be guessed at any cost, and a low one keeps wrong passwords cheap for the server. */
 const PASSWORD_BYTES = 15;
 const BCRYPT_COST = 6;
 
-/** Adds the login to a web configuration, which need not exist. Keeps a saved password. */
-export function createLogin(file: string): void {
-  const password = findOwnPassword(file)?.reveal() || randomBytes(PASSWORD_BYTES).toString('hex');
-  createSecretsFolder(dirname(file));
-  replaceFile(passwordFileOf(file), `${password}\n`, 0o640);
-  const document = parseDocument(existsSync(file) ? readText(file) : '');
+/** `serve` must be able to read the file, whatever the umask is, and also if root writes to the folder of a user. */
+function createPrivateFile(file: string, text: string, configFile: string): void {
+  const folder = dirname(file);
+  const owner = process.getuid?.() === 0 && existsSync(configFile) ? statSync(configFile).uid : -1;
+  const group = chooseGroup(dirname(configFile));
+  if (!existsSync(folder)) {
+    mkdirSync(folder, { mode: 0o750, recursive: true });
+    const { mode } = statSync(folder);
+    if ((mode & 0o750) !== 0o750) chmodSync(folder, mode | 0o750);
+    chownSync(folder, owner, group);
+  }
+  replaceFile(file, text, 0o640, group);
+  chownSync(file, owner, -1);
+}
+
+/** Returns the saved password, or saves a new one. */
+function preparePassword(file: string, configFile: string): string {
+  const saved = findPassword(file)?.reveal();
+  if (saved) return saved;
+  const password = randomBytes(PASSWORD_BYTES).toString('hex');
+  createPrivateFile(file, `${password}\n`, configFile);
+  return password;
+}
+
+/** Keeps the other lines of the web configuration. */
+function setUser(webConfig: string, user: string, password: string, configFile: string): void {
+  const document = parseDocument(existsSync(webConfig) ? readText(webConfig) : '');
   if (!isMap(document.get('basic_auth_users'))) document.set('basic_auth_users', document.createNode({}));
-  document.setIn(['basic_auth_users', OWN_USER], hashSync(password, BCRYPT_COST));
-  replaceFile(file, document.toString({ lineWidth: 0 }), existsSync(file) ? undefined : 0o640);
+  document.setIn(['basic_auth_users', user], hashSync(password, BCRYPT_COST));
+  const text = document.toString({ lineWidth: 0 });
+  if (existsSync(webConfig)) replaceFile(webConfig, text);
+  else createPrivateFile(webConfig, text, configFile);
+}
+
+/** Adds the logins of people and of Prometheus to a web configuration, which need not exist. */
+export function createLogins(configFile: string, webConfig: string): void {
+  setUser(webConfig, OWN_USER, preparePassword(passwordFileOf(webConfig), configFile), configFile);
+  setUser(webConfig, METRICS_USER, preparePassword(metricsPasswordFileOf(configFile), configFile), configFile);
 }
 
 /** Naming a file that does not exist is how a hand-written configuration asks for a login. @returns lines to print */
-export function createMissingWebConfig({ web_config_file: file }: Config): readonly string[] {
-  if (file === undefined || existsSync(file)) return [];
-  createLogin(file);
-  return [`Written: ${file}. Log in as ${OWN_USER} with the password in ${passwordFileOf(file)}.`];
+export function createMissingWebConfig({ file, web_config_file: webConfig }: Config): readonly string[] {
+  if (file === undefined || webConfig === undefined || existsSync(webConfig)) return [];
+  createLogins(file, webConfig);
+  return [`Written: ${webConfig}. Log in as ${OWN_USER} with the password in ${passwordFileOf(webConfig)}.`];
+}
+
+/** If rackwatch requires a password, makes it accept the saved one of Prometheus. */
+export function prepareMetricsLogin({ file, web_config_file: webConfig }: Config): void {
+  if (file === undefined || webConfig === undefined) return;
+  const { users } = loadWebConfig(webConfig);
+  if (users.size === 0) return;
+  const password = preparePassword(metricsPasswordFileOf(file), file);
+  const hash = users.get(METRICS_USER);
+  if (hash === undefined || !compareSync(password, hash)) setUser(webConfig, METRICS_USER, password, file);
 }

@@ -5,7 +5,7 @@ import { setTimeout } from 'node:timers/promises';
 import { stringify } from 'yaml';
 import { App } from '../app.ts';
 import { parseConfig } from '../config/problems.ts';
-import { configSchema } from '../config/schema.ts';
+import { configSchema, parseListen } from '../config/schema.ts';
 import type { DemoRack } from '../demo/index.ts';
 import { chooseRackSize, type RackSize } from '../demo/size.ts';
 import { type Clock, systemClock } from '../engine/clock.ts';
@@ -16,7 +16,7 @@ import { sources, sourcesOn } from '../sources/index.ts';
 import { createLogger } from '../telemetry/logger.ts';
 import { withStoredSamples } from './demo-drives.ts';
 import type { CliOptions } from './options.ts';
-import { listenOn, parseListen, serverUrl, stop, waitForStopSignal } from './serve.ts';
+import { listenOn, serverUrl, stop, waitForStopSignal } from './serve.ts';
 
 export async function demo(options: CliOptions): Promise<number> {
   const { listen, scenario, server: serverName = 'lxd', speed = '1' } = options;

@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import type { Config } from '../config/schema.ts';
+import { type Config, parseListen } from '../config/schema.ts';
 import { isConfiguredFrom } from './configure/debian.ts';
 import { configureFolder, hasForeignAlerts } from './configure/folder.ts';
+import { describeJob } from './configure/instructions.ts';
 import { describeProxy, readProxy } from './configure/proxy.ts';
 import { describeReceivers, listReceivers } from './configure/receivers.ts';
 import { describeSite } from './configure/site.ts';
@@ -34,10 +35,10 @@ import {
 } from './init/files.ts';
 import { KeySetup } from './init/keys/index.ts';
 import { describeOpenListeners } from './init/listeners.ts';
-import { describeLogin, offerLogin } from './init/login.ts';
+import { addLogin, describeLogin, offerLogin } from './init/login.ts';
 import { type Lookups, systemLookups } from './init/lookups.ts';
 import { mergeConfig } from './init/merge.ts';
-import { askForOwnAddress } from './init/own-address.ts';
+import { askForOwnAddress, useAddress } from './init/own-address.ts';
 import { mentionPendingKeys } from './init/pending-key.ts';
 import { acceptDefaults, askUser, type Prompt } from './init/prompt.ts';
 import { type Discovery, renderConfig, type Settings } from './init/render.ts';
@@ -86,6 +87,7 @@ export async function setUp(options: CliOptions, prompt: Prompt, lookups: Lookup
   };
   return endWith(end, async () => {
     const hasOwnAlerts = finishFolder(file, config);
+    if (options.listen && hasOwnAlerts && !isRequested && !isSetUp) print(...describeJob(file, config));
     const joinsSocketGroup = options['join-socket-group'] === true;
     const setup = { file, config, endpoint, isRequested, joinsSocketGroup, isSetUp, hasOwnAlerts, onRunning };
     return (await offerStart(setup, prompt, host)) ? 0 : 1;
@@ -110,7 +112,7 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
   discovery = await offerNewLayers(withoutLayers(discovery, old?.not_monitored ?? []), search, prompt, given, keys);
   const needsStateFile = !old || (access.isNew && old.expectations.state_file === undefined);
   const answered = {
-    ...(await askForNotifications(prompt, lookups, folder, old)),
+    ...(await askForNotifications(prompt, lookups, file, old, given.listen)),
     ...(needsStateFile && { expectations: { state_file: prepareStateFile(folder) } }),
   };
   const additions = old ? await offerAdditions(listAdditions(saved.read(), discovery), prompt) : [];
@@ -135,16 +137,17 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
   const config = saved.load();
   await keys.finish(config);
   print(...describeDiscovery(discovery, config, file, await listUnread(config, lookups)), '', ...result);
-  if (old && settings.listen)
+  if (old && settings.listen && settings.listen !== old.listen)
     print(
       `! After a restart, rackwatch will no longer listen on ${old.listen}. Update the Prometheus that scrapes it.`,
     );
-  return { config, endpoint: access.endpoint, isPortNew: settings.listen !== undefined };
+  return { config, endpoint: access.endpoint, isPortNew: settings.listen !== undefined && !given.listen };
 }
 
 /** The answers on the command line. They are checked before the token is spent. */
 const parseGiven = (options: CliOptions) => ({
   bmcAddresses: options.bmc === undefined ? [] : expandAddressRange(options.bmc),
+  listen: options.listen === undefined ? undefined : parseListen(options.listen),
   sites: options.site && parseSites(options.site),
   urls: options.internet && parseInternetUrls(options.internet),
   routers: options.router && parseRouters(options.router),
@@ -167,15 +170,17 @@ async function offerNewLayers(
 async function askForNotifications(
   prompt: Prompt,
   lookups: Lookups,
-  folder: string,
+  file: string,
   old: Config | undefined,
+  listen: string | undefined,
 ): Promise<Settings> {
-  if (old?.notify.length) return {};
-  const notify = await askForReceivers(prompt, (name, value) => saveSecret(folder, name, value));
-  if (notify.length === 0) return {};
-  if (old?.links.rackwatch !== undefined) return { notify };
+  const ofOption = listen ? { ...useAddress(listen, lookups, old), ...addLogin(file, old?.web_config_file) } : {};
+  if (old?.notify.length) return ofOption;
+  const notify = await askForReceivers(prompt, (name, value) => saveSecret(dirname(resolve(file)), name, value));
+  if (notify.length === 0) return ofOption;
+  if (listen || old?.links.rackwatch !== undefined) return { ...ofOption, notify };
   const address = await askForOwnAddress(prompt, lookups, old);
-  return { ...address, ...(address.listen && (await offerLogin(prompt, folder, old?.web_config_file))), notify };
+  return { ...address, ...(address.listen && (await offerLogin(prompt, file, old?.web_config_file))), notify };
 }
 
 const offerProbes = (prompt: Prompt): Promise<boolean> =>

@@ -12,7 +12,10 @@ export const options = {
     value: 'FILE',
     help: 'configuration file; rackwatch.yaml by default if the command needs one',
   },
-  listen: { value: 'HOST:PORT', help: 'address to listen on, instead of the configured one' },
+  listen: {
+    value: 'HOST:PORT',
+    help: 'address to listen on, instead of the configured one; init saves it, and creates the logins',
+  },
   strict: { help: 'treat warnings as errors' },
   source: { multiple: true, value: 'NAME', help: 'use only this source; can be repeated' },
   json: { help: 'print JSON' },

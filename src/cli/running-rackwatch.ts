@@ -2,6 +2,7 @@ import { dirname } from 'node:path';
 import * as z from 'zod';
 import { tryReadText } from '../config/configured-file.ts';
 import { resolvePaths } from '../config/file-paths.ts';
+import { findOwnPassword, OWN_USER, passwordFileOf } from '../config/logins.ts';
 import { parseYaml } from '../config/yaml-file.ts';
 import { codeOf, describeError, SourceError } from '../engine/errors.ts';
 import { basic } from '../protocols/http/authorization.ts';
@@ -9,7 +10,6 @@ import { JsonApi } from '../protocols/prometheus/api.ts';
 import { findConfig } from './default-config.ts';
 import { DEFAULT_LISTEN, localAddressOf } from './listen-address.ts';
 import { findOwnCertificate } from './own-certificate.ts';
-import { findOwnPassword, OWN_USER, passwordFileOf } from './own-login.ts';
 import { splitUrlCredentials } from './server-url.ts';
 
 /** Other keys are not validated, so that a mistake in them does not hide the running service. */

@@ -4,9 +4,8 @@ import type { App } from '../app.ts';
 import { disk } from '../archive/disk.ts';
 import { loadConfig } from '../config/load.ts';
 import { wantsWeeklyReport } from '../config/notify.ts';
-import { parseConfig } from '../config/problems.ts';
 import { keysOfStart } from '../config/reloader.ts';
-import { type Config, listenAddress } from '../config/schema.ts';
+import { type Config, parseListen } from '../config/schema.ts';
 import { bracketIPv6 } from '../engine/brackets.ts';
 import { sleep } from '../engine/clock.ts';
 import { createCpuWatch } from '../engine/cpu-shortage.ts';
@@ -128,8 +127,6 @@ export async function listenOn(app: App, address: string, config: Config): Promi
   void readOnOwnClock(app, closing.signal);
   return server;
 }
-
-export const parseListen = (text: string): string => parseConfig(listenAddress, JSON.stringify(text), '--listen');
 
 export function serverUrl(server: FastifyInstance): string {
   const { address, port } = server.server.address() as AddressInfo;

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { dirname } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import type { Logger } from 'pino';
 import { systemClock } from '../engine/clock.ts';
 import { describeError } from '../engine/errors.ts';
@@ -24,7 +24,7 @@ function readConfigFile(file: string, sources: readonly AnySource[], insights: r
   const yaml = readYaml(text, file);
   const schema = configSchema(sources, insights);
   const value = resolvePaths(expandShortForms(schema, yaml.value), dirname(file));
-  const config = validate(schema, yaml, value);
+  const config: Config = { ...validate(schema, yaml, value), file: resolve(file) };
   return { config, value, yaml };
 }
 

@@ -8,18 +8,22 @@ import { limitsConfig } from './limits.ts';
 import { notMonitoredConfig } from './not-monitored.ts';
 import { notifyConfig } from './notify.ts';
 import { hasValidPort, invalidPortMessage } from './port.ts';
+import { parseConfig } from './problems.ts';
 import { proxyConfig } from './proxy.ts';
 import { targetSettings } from './settings.ts';
 import { webUrl } from './web-url.ts';
 
 /** `host:port`, `[v6]:port` or `:port`. */
-export const listenAddress = z
+const listenAddress = z
   .string()
   .regex(
     /^(\[[0-9a-fA-F:.%]+\]|[^\s:[\]]*):\d{1,5}$/,
     'not an address: use HOST:PORT, with an IPv6 address in brackets',
   )
   .refine(hasValidPort, invalidPortMessage);
+
+/** @throws ConfigError */
+export const parseListen = (text: string): string => parseConfig(listenAddress, JSON.stringify(text), '--listen');
 
 export function configSchema(sources: readonly AnySource[], insights: readonly AnyInsight[] = []) {
   const schema = z.strictObject({
@@ -138,7 +142,10 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
   });
 }
 
-export type Config = z.output<ReturnType<typeof configSchema>>;
+export type Config = z.output<ReturnType<typeof configSchema>> & {
+  /** Absolute path of the file from which it was loaded. The generated passwords are beside it. */
+  readonly file?: string;
+};
 
 /** Rejects LXD and Incus together: facts of two clusters would be mixed. */
 function rejectConflictingSources(sources: readonly AnySource[], settings: object, context: z.RefinementCtx): void {

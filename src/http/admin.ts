@@ -24,6 +24,8 @@ export function adminRoutes(server: FastifyInstance, app: App): void {
 
   server.get('/config', async (_request, reply) =>
     // Converting to JSON and back replaces each Secret with "<secret>".
-    reply.type('text/yaml; charset=utf-8').send(stringify(JSON.parse(JSON.stringify(app.config)))),
+    reply
+      .type('text/yaml; charset=utf-8')
+      .send(stringify(JSON.parse(JSON.stringify({ ...app.config, file: undefined })))),
   );
 }

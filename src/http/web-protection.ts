@@ -2,8 +2,10 @@ import type { Server } from 'node:https';
 import { TLSSocket } from 'node:tls';
 import type { FastifyInstance, FastifyReply } from 'fastify';
 import type { Logger } from 'pino';
+import { METRICS_USER } from '../config/logins.ts';
 import { describeError } from '../engine/errors.ts';
 import { type Login, PasswordVerifier } from './passwords.ts';
+import { healthRoutes, scrapeRoutes } from './scrape-routes.ts';
 import { TokenBucket } from './token-bucket.ts';
 import { hasLogin, loadWebConfig, stampOf, type WebConfig } from './web-config.ts';
 import { isClientAllowed } from './web-tls.ts';
@@ -107,9 +109,13 @@ export function applyWebConfig(
     if (rateLimit && !bucket.take(rateLimit)) return refuse(reply, 429, 'Too many requests.');
     reply.headers(headers);
     if (users.size === 0) return;
-    const isValid = await passwords.verify(users, readCredentials(request.headers.authorization), request.ip);
+    const login = readCredentials(request.headers.authorization);
+    const isValid = await passwords.verify(users, login, request.ip);
     if (isValid === undefined) return refuse(reply, 429, 'Too many concurrent logins.');
-    if (!isValid) await refuse(reply.header('www-authenticate', 'Basic'), 401, 'Unauthorized.');
+    if (!isValid) return refuse(reply.header('www-authenticate', 'Basic'), 401, 'Unauthorized.');
+    const route = request.routeOptions.url;
+    if (login.user === METRICS_USER && !scrapeRoutes.has(route) && !healthRoutes.has(route))
+      await refuse(reply, 403, `The user ${METRICS_USER} can only read metrics.`);
   });
   return () => reader.current;
 }

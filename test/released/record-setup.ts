@@ -64,9 +64,10 @@ export async function recordSetup(tree: string, rack: DemoRack, destination: str
   };
   const prompt = askUser(Readable.from(answers.map((answer) => `${answer}\n`)), new PassThrough());
   try {
-    // Otherwise `init` creates a random password, which looks like a real secret.
+    // Otherwise `init` creates random passwords, which look like real secrets.
     mkdirSync(join(folder, 'secrets'));
-    writeFileSync(join(folder, 'secrets/web.password'), 'hunter2\n', { mode: 0o600 });
+    for (const name of ['web', 'metrics'])
+      writeFileSync(join(folder, `secrets/${name}.password`), 'hunter2\n', { mode: 0o600 });
     const lookups = { ...fakeLookups({}, folder), hasNodeExporter: async () => true };
     await setUp(options, prompt, lookups, hostWithoutSystemd);
     configureDebian(loadConfig(config, sources, insights), root, config);

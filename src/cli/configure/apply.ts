@@ -81,6 +81,6 @@ function updateFolder(file: string, config: Config, { root }: Host) {
     print(
       `! /etc/prometheus is unchanged, because it was written from ${readOrigin(root) ?? 'an unknown configuration'}. --for debian takes it over.`,
     );
-  if (isShared) return { outcomes, next: describeAdditions(file, config, outcomes) };
+  if (isShared) return { outcomes, next: describeAdditions(file, config) };
   return { outcomes, next: isCompose ? describeComposeUpdate(file) : describeWaysToStart(file) };
 }

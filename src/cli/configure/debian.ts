@@ -4,15 +4,17 @@ import { basename, dirname, join } from 'node:path';
 import * as z from 'zod';
 import { readJsonFile } from '../../config/configured-file.ts';
 import type { Config } from '../../config/schema.ts';
+import { prepareMetricsLogin } from '../create-logins.ts';
 import { type Host, isServiceConfig } from '../host.ts';
 import { sudo } from '../suggest-command.ts';
 import { renderAlertmanager } from './alertmanager.ts';
 import { readChecksums } from './checksums.ts';
 import { shippedService } from './compose.ts';
 import { firstFlags } from './first-flags.ts';
-import { renderLogin, renderPrometheus } from './prometheus.ts';
+import { renderPrometheus } from './prometheus.ts';
 import { listReceivers } from './receivers.ts';
 import { renderRules } from './rules.ts';
+import { keepOldPassword, planScrapeAccess } from './scrape-access.ts';
 import { prepareSite, recordOutcomes } from './setup-record.ts';
 import { generatedNotice } from './shipped.ts';
 import { describeSite } from './site.ts';
@@ -38,6 +40,7 @@ const identify = (configFile: string): string => join(realpathSync(dirname(confi
 
 /** Writes the configuration of Debian's Prometheus and Alertmanager to /etc. @param root `/`, except in tests */
 export function configureDebian(config: Config, root: string, configFile?: string) {
+  prepareMetricsLogin(config);
   const { destination, files, notes } = planDebian(config, root, prepareSite(config, configFile));
   rejectForeignConfiguration(destination);
   if (configFile)
@@ -79,10 +82,12 @@ export function planDebian(config: Config, root: string, site = describeSite(con
   const target = { folder: join(folder, 'prometheus'), minorVersion, hasTestRoutes: true, lacksWebInterface: true };
   const alertmanager = renderAlertmanager(listReceivers(config.notify), site, target);
   const rules = renderRules(config, site);
+  const access = planScrapeAccess(config);
   const files = [
     ...[
-      renderPrometheus('prometheus.yml', config, site, { rules }),
-      ...renderLogin(config),
+      renderPrometheus('prometheus.yml', config, site, { rules, access }),
+      ...access.files,
+      ...keepOldPassword(target.folder),
       ...rules,
       ...alertmanager.files,
     ].map((file) => ({ ...file, path: `prometheus/${file.path}` })),

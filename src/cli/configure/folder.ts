@@ -1,13 +1,15 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
+import { prepareMetricsLogin } from '../create-logins.ts';
 import { ownLabel, renderAdditions } from './additions.ts';
 import { renderAlertmanager } from './alertmanager.ts';
 import { renderCompose } from './compose.ts';
 import { isDashboard, renderGrafana } from './grafana.ts';
-import { renderLogin, renderPrometheus } from './prometheus.ts';
+import { renderPrometheus } from './prometheus.ts';
 import { listReceivers } from './receivers.ts';
 import { renderRules } from './rules.ts';
+import { keepOldPassword, planScrapeAccess } from './scrape-access.ts';
 import { prepareSite, recordOutcomes } from './setup-record.ts';
 import { packageFolder } from './shipped.ts';
 import { chooseGroup, type Outcomes, writeFiles } from './written-files.ts';
@@ -44,9 +46,12 @@ export function configureFolder(configFile: string, config: Config, isShared = f
   const receivers = listReceivers(config.notify);
   const isGuest = isShared || hasOwnLabel(folder);
   const rules = renderRules(config, site, isGuest);
+  prepareMetricsLogin(config);
+  const access = planScrapeAccess(config);
   const alertFiles = [
-    ...PROMETHEUS_FILES.map((name) => renderPrometheus(name, config, site, { rules, isGuest })),
-    ...renderLogin(config),
+    ...PROMETHEUS_FILES.map((name) => renderPrometheus(name, config, site, { rules, isGuest, access })),
+    ...access.files,
+    ...(isGuest ? [] : keepOldPassword(join(folder, 'alerts'))),
     ...rules,
     ...renderAlertmanager(receivers, site, { folder: ALERTMANAGER_FOLDER }).files,
     renderAdditions(receivers, site),

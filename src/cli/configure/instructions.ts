@@ -1,4 +1,4 @@
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
 import { shellWord } from '../../engine/shell-word.ts';
 import { SERVICE_FOLDER } from '../default-config.ts';
@@ -8,12 +8,12 @@ import { runsRackwatch } from './compose.ts';
 import { restartCommand } from './debian.ts';
 import { grafanaAdditions, listShippedUids } from './grafana.ts';
 import { listMounts } from './mounts.ts';
-import { PASSWORD_COPY, prometheusAdditions } from './prometheus.ts';
+import { guestJob, prometheusAdditions } from './prometheus.ts';
 import { readProxy, usesProxyLogin } from './proxy.ts';
 import { listReceivers } from './receivers.ts';
+import { planScrapeAccess, type ScrapeAccess } from './scrape-access.ts';
 import { toYaml } from './shipped.ts';
 import { describeSite } from './site.ts';
-import type { Outcomes } from './written-files.ts';
 
 const indent = (lines: readonly string[]): readonly string[] => lines.map((line) => `  ${line}`);
 const yamlBlock = (value: object): readonly string[] => indent(toYaml(value).trimEnd().split('\n'));
@@ -54,8 +54,7 @@ export function describeWaysToStart(
   ];
 }
 
-const RULES_FOLDER = '/etc/prometheus/rackwatch';
-const PASSWORD_FILE = `${RULES_FOLDER}/password`;
+export const RULES_FOLDER = '/etc/prometheus/rackwatch';
 const DASHBOARDS_FOLDER = '/var/lib/grafana/rackwatch';
 
 /** An earlier copy may have files that are no longer written. They are found by a line, which spares the operator's own. */
@@ -67,13 +66,30 @@ const describeProxyLogin = ({ notify, proxy }: Config): readonly string[] =>
     ? ['! These entries contain the proxy login. Give your alertmanager.yml the mode 0640 before you add them.']
     : [];
 
+const listAccessCommands = (file: string, { files }: ScrapeAccess): readonly string[] =>
+  files.map(({ path }) => {
+    const source = shellWord(join(dirname(file), 'alerts', path));
+    return `  ${sudo}install -D -m 640 -g prometheus ${source} ${RULES_FOLDER}/${basename(path)}`;
+  });
+
+/** The shortest way to metrics in a Prometheus that already runs. */
+export function describeJob(file: string, config: Config): readonly string[] {
+  const access = planScrapeAccess(config, RULES_FOLDER);
+  return [
+    'To scrape rackwatch with your own Prometheus, copy its login, add this job to prometheus.yml, and reload it:',
+    ...listAccessCommands(file, access),
+    '',
+    ...yamlBlock({ scrape_configs: [guestJob(describeSite(config).address, access)] }),
+    '',
+  ];
+}
+
 /** What to add to programs that already run. Grafana keeps its data sources. */
-export function describeAdditions(file: string, config: Config, outcomes: Outcomes): readonly string[] {
+export function describeAdditions(file: string, config: Config): readonly string[] {
   const site = describeSite(config);
   const hasSecrets = config.notify.some(({ mail }) => !mail || mail.password_file);
   const hasAnonymousMail = config.notify.some(({ mail }) => mail && !mail.user);
-  const current = [...outcomes].flatMap(([path, outcome]) => (['removed', 'abandoned'].includes(outcome) ? [] : path));
-  const password = current.find((path) => path.includes(PASSWORD_COPY));
+  const access = planScrapeAccess(config, RULES_FOLDER);
   const inFolder = (path: string) => shellWord(join(dirname(file), path));
   const install = (options: string, folder: string, pattern = '*') => {
     const command = `install -D ${options} ${inFolder(folder)}/${pattern}`;
@@ -85,9 +101,9 @@ export function describeAdditions(file: string, config: Config, outcomes: Outcom
     `The rules only read series with the label cluster=${JSON.stringify(site.cluster)}. For the alerts of hosts.yml, give it to the node_exporter of your servers.`,
     removeCopies(RULES_FOLDER, '*.yml', '^# Written by .rackwatch configure'),
     `  ${sudo}cp -rT ${inFolder('alerts/rules')} ${RULES_FOLDER}`,
-    ...(password ? [`  ${sudo}install -m 640 -g prometheus ${inFolder(password)} ${PASSWORD_FILE}`] : []),
+    ...listAccessCommands(file, access),
     '',
-    ...yamlBlock(prometheusAdditions(RULES_FOLDER, site, password && PASSWORD_FILE)),
+    ...yamlBlock(prometheusAdditions(RULES_FOLDER, site, access)),
     '',
     `Alertmanager: copy templates and secrets, add the entries of ${inFolder(`alerts/${ADDITIONS_FILE}`)}, and reload it.`,
     'It needs version 0.28 for ntfy and Discord, and 0.26 for Telegram, Pushover, webhooks and heartbeats.',

@@ -1,6 +1,6 @@
 import { parse } from 'yaml';
 import type { Config } from '../../config/schema.ts';
-import { findOwnPassword, OWN_USER } from '../own-login.ts';
+import { openAccess, type ScrapeAccess } from './scrape-access.ts';
 import { readShipped, toYamlFile } from './shipped.ts';
 import type { Site } from './site.ts';
 import type { GeneratedFile } from './written-files.ts';
@@ -47,35 +47,35 @@ function forSources(job: Job, sources: Config['sources']): readonly Job[] {
   return discoveries.length > 0 ? [{ ...job, http_sd_configs: discoveries }] : [];
 }
 
-/** Relative to prometheus.yml. */
-export const PASSWORD_COPY = 'secrets/rackwatch.password';
-
-/** A copy of the password of rackwatch, because Prometheus runs as another user or in a container. */
-export function renderLogin({ web_config_file: webConfig }: Config): readonly GeneratedFile[] {
-  const password = findOwnPassword(webConfig);
-  return password ? [{ path: PASSWORD_COPY, text: password.reveal(), isSecret: true }] : [];
-}
-
 /** Only requests to rackwatch get the login: the job `node` uses it for its discovery, but not for its targets. */
-function withLogin(job: Job, passwordFile: string | undefined): Job {
-  if (passwordFile === undefined) return job;
-  const login = { basic_auth: { username: OWN_USER, password_file: passwordFile } };
+function withAccess(job: Job, { keys }: ScrapeAccess): Job {
+  const toDiscovery = ({ url, ...entry }: { readonly url: string }) => ({
+    url: keys.tls_config ? url.replace(/^http:/, 'https:') : url,
+    ...entry,
+    ...keys,
+  });
   return {
     ...job,
-    ...(['rackwatch', 'bmc'].includes(job.job_name) && login),
-    ...(job.http_sd_configs && { http_sd_configs: job.http_sd_configs.map((entry) => ({ ...entry, ...login })) }),
+    ...(['rackwatch', 'bmc'].includes(job.job_name) && { ...(keys.tls_config && { scheme: 'https' }), ...keys }),
+    ...(job.http_sd_configs && { http_sd_configs: job.http_sd_configs.map(toDiscovery) }),
   };
 }
 
 /** Prometheus expands `$NAME` in replacements and external labels. */
 const escapeDollars = (text: string): string => text.replaceAll('$', () => '$$');
 
+interface Contents {
+  readonly rules: readonly GeneratedFile[];
+  readonly isGuest?: boolean;
+  readonly access?: ScrapeAccess;
+}
+
 /** A shipped configuration with the address of rackwatch and the name of the cluster. */
 export function renderPrometheus(
   name: string,
-  { links, sources, web_config_file: webConfig }: Config,
+  { links, sources }: Config,
   { address, cluster }: Site,
-  { isGuest, rules }: { readonly rules: readonly GeneratedFile[]; readonly isGuest?: boolean },
+  { access = openAccess, isGuest, rules }: Contents,
 ): GeneratedFile {
   const shipped = readPrometheusConfig(name, address);
   // With `links.cluster`, the pages select series by this label, and queries do not see external labels. The rules of a
@@ -90,26 +90,22 @@ export function renderPrometheus(
     rule_files: rules.map(({ path }) => path),
     scrape_configs: shipped.scrape_configs
       .flatMap((job) => forSources(job, sources))
-      .map((job) => withLogin(job, findOwnPassword(webConfig) && PASSWORD_COPY))
+      .map((job) => withAccess(job, access))
       .map((job) => (needsLabel(job) ? withClusterLabel(job, cluster) : job)),
   };
   return { path: name, text: toYamlFile(config) };
 }
 
 /** The job for a Prometheus that has its own global intervals. The README has it too. */
-export function guestJob(address: string): Job {
+export function guestJob(address: string, access: ScrapeAccess): Job {
   const { global, scrape_configs: jobs } = readPrometheusConfig('prometheus.yml', address);
   const { job_name, ...keys } = jobs.find((job) => job.job_name === 'rackwatch') as Job;
   const timing = { scrape_interval: global.scrape_interval, scrape_timeout: global.scrape_timeout };
-  return { job_name, ...timing, ...keys };
+  return withAccess({ job_name, ...timing, ...keys }, access);
 }
 
 /** The entries for a Prometheus that also serves others, and may already scrape node_exporter. */
-export const prometheusAdditions = (
-  rulesFolder: string,
-  { address, cluster }: Site,
-  passwordFile?: string,
-): object => ({
+export const prometheusAdditions = (rulesFolder: string, { address, cluster }: Site, access: ScrapeAccess): object => ({
   rule_files: [`${rulesFolder}/*.yml`],
-  scrape_configs: [withClusterLabel(withLogin(guestJob(address), passwordFile), cluster)],
+  scrape_configs: [withClusterLabel(guestJob(address, access), cluster)],
 });

@@ -62,9 +62,9 @@ export function prepareSite(config: Config, configFile: string | undefined): Sit
 const filesOf = {
   prometheus: {
     withDigest: /\/rules\/rackwatch\.yml$/,
-    others: /\/(rules\/(?!rackwatch\.yml)|prometheus\.yml$|secrets\/rackwatch\.)/,
+    others: /\/(rules\/(?!rackwatch\.yml)|prometheus\.yml$)/,
   },
-  alertmanager: { withDigest: /\/alertmanager\.yml$/, others: /\/(templates\/|secrets\/(?!rackwatch\.))/ },
+  alertmanager: { withDigest: /\/alertmanager\.yml$/, others: /\/(templates\/|secrets\/)/ },
 };
 
 export function recordOutcomes(config: Config, configFile: string, outcomes: Outcomes, isDebian = false): void {

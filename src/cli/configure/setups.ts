@@ -1,8 +1,6 @@
 import { dirname, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
 import { listOpenPortProblems } from '../open-port.ts';
-import { findOwnCertificate } from '../own-certificate.ts';
-import { findOwnPassword } from '../own-login.ts';
 import { print } from '../print.ts';
 import { configureDebian } from './debian.ts';
 import { configureFolder } from './folder.ts';
@@ -10,6 +8,7 @@ import { listVersionNeeds } from './integrations.ts';
 import { describeDeadLinks } from './links.ts';
 import { describeProxy, listProxyNeeds, readProxy } from './proxy.ts';
 import { describeReceivers, listReceivers } from './receivers.ts';
+import { planScrapeAccess } from './scrape-access.ts';
 import { describeOutcomes, type Outcomes } from './written-files.ts';
 
 export const setups = ['compose', 'existing', 'debian'] as const;
@@ -32,8 +31,7 @@ export function writeSetup(setup: Setup, file: string, config: Config, root: str
     ...describeProxy(receivers, proxy),
     ...(isShared ? [...listVersionNeeds(receivers), ...listProxyNeeds(receivers, proxy)] : []),
     ...describeDeadLinks(config, setup),
-    ...openPort.map((line) => `! ${line}`),
-    ...describeMissingAccess(config),
+    ...[...openPort, ...planScrapeAccess(config).problems].map((line) => `! ${line}`),
     ...describeOutcomes(outcomes, folder),
     ...notes,
   );
@@ -42,11 +40,3 @@ export function writeSetup(setup: Setup, file: string, config: Config, root: str
 
 export const hasConflict = (outcomes: Outcomes): boolean =>
   [...outcomes.values()].some((outcome) => outcome === 'conflict' || outcome === 'stale');
-
-/** The written jobs only know the login that `init` creates. */
-function describeMissingAccess({ web_config_file: file }: Config): readonly string[] {
-  if (file === undefined) return [];
-  const { pin, unknown } = findOwnCertificate(file);
-  const isComplete = findOwnPassword(file) && !pin && !unknown;
-  return isComplete ? [] : ['! web_config_file is set: add its TLS and password to the jobs in prometheus.yml'];
-}

@@ -30,7 +30,7 @@ function digestFiles(config: Config): Digests {
   const site = describeSite(config);
   const cluster = hashOf(site.cluster);
   // A wrong login stops the scrapes, which is a fault of its own.
-  const jobs = renderPrometheus('prometheus.yml', { ...config, web_config_file: undefined }, site, { rules: [] });
+  const jobs = renderPrometheus('prometheus.yml', config, site, { rules: [] });
   const receivers = listReceivers(config.notify).map(withPlaceholders);
   const proxy = config.proxy && { ...config.proxy, url_file: config.proxy.url_file && placeholder };
   const { files } = renderAlertmanager(receivers, { ...site, proxy }, { folder: '' });

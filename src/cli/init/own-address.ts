@@ -3,7 +3,9 @@ import type { Config } from '../../config/schema.ts';
 import { bracketIPv6, stripBrackets } from '../../engine/brackets.ts';
 import { inRanges, LINK_LOCAL_RANGES, PRIVATE_RANGES } from '../../model/routing/address-ranges.ts';
 import { isWebUrl } from '../configure/integrations.ts';
+import { reaches } from '../configure/links.ts';
 import { DEFAULT_LISTEN, isLoopback, splitAddress } from '../listen-address.ts';
+import { findOwnCertificate } from '../own-certificate.ts';
 import type { Lookups } from './lookups.ts';
 import type { Prompt } from './prompt.ts';
 import type { Settings } from './render.ts';
@@ -14,21 +16,38 @@ const isPrivate = inRanges([...PRIVATE_RANGES, ...LINK_LOCAL_RANGES]);
 const proposeHost = (lookups: Lookups): string =>
   lookups.listOwnAddresses().find((address) => isIPv4(address) && isPrivate(address)) ?? '127.0.0.1';
 
+const isWildcard = (host: string): boolean => ['', '::', '0.0.0.0'].includes(host);
+
+/** The keys for `--listen`. Links need an address that other hosts can open, which a wildcard is not. */
+export function useAddress(listen: string, lookups: Lookups, old: Config | undefined): Settings {
+  const { host, port } = splitAddress(listen);
+  const linkHost = isWildcard(host) ? proposeHost(lookups) : host;
+  const scheme = findOwnCertificate(old?.web_config_file).pin ? 'https' : 'http';
+  const links = { rackwatch: `${scheme}://${bracketIPv6(linkHost)}:${port}` };
+  const oldLink = old?.links.rackwatch;
+  // Any other link is that of a reverse proxy, or still works.
+  const isOutdated = !oldLink || (reaches(oldLink.href, old.listen) && !reaches(oldLink.href, listen));
+  return { listen, ...allowHost(linkHost, old), ...(isOutdated && { links }) };
+}
+
+function allowHost(host: string, old: Config | undefined): Settings {
+  const hosts = old?.hosts ?? [];
+  return isIP(host) === 0 && host.includes('.') && !hosts.includes(host) ? { hosts: [...hosts, host] } : {};
+}
+
 /** Asks for the base of the links in messages. @returns it, and the keys that make rackwatch answer there */
 export async function askForOwnAddress(prompt: Prompt, lookups: Lookups, old: Config | undefined): Promise<Settings> {
   const { host: listenHost, port } = splitAddress(old?.listen ?? DEFAULT_LISTEN);
   // A Prometheus may already scrape the address of an existing configuration, so the default keeps it.
-  const proposal = old && !['', '::', '0.0.0.0'].includes(listenHost) ? bracketIPv6(listenHost) : proposeHost(lookups);
+  const proposal = old && !isWildcard(listenHost) ? bracketIPv6(listenHost) : proposeHost(lookups);
   const url = await askForUrl(prompt, proposal, port);
   const host = stripBrackets(url.hostname);
   // Any other scheme or port is that of a reverse proxy.
   const isDirect = url.protocol === 'http:' && Number(url.port) === port && !isLoopback(host);
   const address = isDirect && isLoopback(listenHost) ? await chooseAddress(host, prompt, lookups) : undefined;
-  const hosts = old?.hosts ?? [];
-  const needsHostsEntry = isIP(host) === 0 && host.includes('.') && !hosts.includes(host);
   return {
     ...(address && !isLoopback(address) && { listen: `${bracketIPv6(address)}:${port}` }),
-    ...(needsHostsEntry && { hosts: [...hosts, host] }),
+    ...allowHost(host, old),
     links: { rackwatch: `${url.origin}${url.pathname}`.replace(/\/+$/, '') },
   };
 }

@@ -41,6 +41,27 @@ test('basic authentication protects every route', async () => {
   await app.close();
 });
 
+test('the login of Prometheus only reads metrics, discovery and health', async () => {
+  const app = appOf();
+  const web = loadWebConfig(fileOf(`basic_auth_users:\n  rackwatch-metrics: ${bcrypt.hashSync('secret', 4)}\n`));
+  const server = buildServer(app, web);
+  const ask = (url: string, method: 'GET' | 'POST' = 'GET') =>
+    server.inject({ method, url, headers: basic('rackwatch-metrics', 'secret') });
+  const allowed = [
+    '/metrics',
+    '/probe?source=fake&target=192.0.2.1',
+    '/service-discovery/fake',
+    '/-/healthy',
+    '/-/ready',
+  ];
+  for (const url of allowed) expect((await ask(url)).statusCode, url).toBe(200);
+  const refused = { statusCode: 403, body: expect.stringContaining('can only read metrics') };
+  for (const url of ['/', '/config', '/api/verdict', '/api/preflight', '/live', '/instances', '/metrics/../config'])
+    expect(await ask(url), url).toMatchObject(refused);
+  for (const url of ['/accept', '/-/reload', '/metrics']) expect(await ask(url, 'POST'), url).toMatchObject(refused);
+  await app.close();
+});
+
 test.each(['conf', 'authority', 'certificate', 'env'])('check accepts the user %s, which is also a key', (user) => {
   const file = fileOf(`basic_auth_users:\n  ${user}: ${bcrypt.hashSync('secret', 4)}\n`);
   expect(checkWebConfig(file)).toEqual({ problems: [], warnings: [] });

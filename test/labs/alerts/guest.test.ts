@@ -123,12 +123,19 @@ const readmeJob = parseJob(readFileSync(new URL('../../../README.md', import.met
 
 async function aimAt(job: typeof readmeJob, page: string, startSeconds: number) {
   const [target] = await serveHistory([page], startSeconds);
-  return { ...job, static_configs: [{ ...job.static_configs[0], ...target }] };
+  // The recorded page needs no login, and the password file is not on this machine.
+  return { ...job, basic_auth: undefined, static_configs: [{ ...job.static_configs[0], ...target }] };
 }
 
 describeLab('prometheus', () => {
-  test('the job of the README is only a name, its intervals and a target', () => {
-    expect(Object.keys(readmeJob)).toEqual(['job_name', 'scrape_interval', 'scrape_timeout', 'static_configs']);
+  test('the job of the README is only a name, its intervals, a target and its login', () => {
+    expect(Object.keys(readmeJob)).toEqual([
+      'job_name',
+      'scrape_interval',
+      'scrape_timeout',
+      'static_configs',
+      'basic_auth',
+    ]);
     expect(readmeJob.static_configs).toEqual([{ targets: ['10.0.0.20:9947'] }]);
   });
 

@@ -6,6 +6,7 @@ import { readRules } from '../../alerts/shipped.ts';
 import { allReceivers, createFolder, receiversOf } from '../../cli/configure/folder.ts';
 import { openSink, post } from '../../cli/configure/installation.ts';
 import { testConfiguredFiles } from '../../cli/configure/with-alertmanager.ts';
+import { testLogins } from '../../cli/configure/with-logins.ts';
 import { testProxy } from '../../cli/configure/with-proxy.ts';
 import { testStockFiles } from '../../cli/configure/with-stock-files.ts';
 import { runCommand } from '../../cli/run-command.ts';
@@ -64,6 +65,7 @@ describeLab([lab, 'tinyproxy'], () => testProxy(lab));
 
 describeLab(lab, () => {
   testConfiguredFiles(lab);
+  testLogins(lab);
   testStockFiles(lab);
   testDelivery(lab);
 

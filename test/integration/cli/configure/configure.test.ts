@@ -1,11 +1,13 @@
 import { appendFileSync, existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { compareSync } from 'bcryptjs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { NODE_IMAGE } from '../../../../src/cli/configure/compose.ts';
 import { configureDebian } from '../../../../src/cli/configure/debian.ts';
 import { loadConfig } from '../../../../src/config/load.ts';
 import { insights } from '../../../../src/insights/index.ts';
+import { createIdentity } from '../../../../src/self-signed.ts';
 import { sources } from '../../../../src/sources/index.ts';
 import { readShipped } from '../../../alerts/shipped.ts';
 import {
@@ -243,18 +245,32 @@ test('a login in the address of a receiver is used, and is in no file that all u
   expect(withLogin.filter((path) => statSync(join(folder, path)).mode & 0o004)).toEqual([]);
 });
 
-test('Prometheus gets the password of rackwatch in each setup', async () => {
+test('Prometheus gets its own password in each setup, and a new one after its file was deleted', async () => {
   const { file, folder, read } = createFolder({ web_config_file: 'web.yml' });
-  writeFileSync(join(folder, 'web.yml'), '{}');
-  writeFileSync(join(folder, 'secrets/web.password'), SECRET);
+  writeFileSync(join(folder, 'web.yml'), `# Mine.\nbasic_auth_users: { me: $2b$04$${'a'.repeat(53)} }\n`);
   const { stdout } = await configure(file, '--for', 'existing');
-  expect(stdout).toMatch(/rackwatch\.password (\S+)\n.*password_file: \1\n/s);
-  expect(stdout).not.toContain('web_config_file');
+  expect(stdout).toMatch(/metrics\.password (\S+)\n.*username: rackwatch-metrics\n +password_file: \1\n/s);
+  expect(read('web.yml')).toMatch(/# Mine.*me: .*rackwatch-metrics: /s);
+  const password = read('secrets/metrics.password').trim();
+  expect(stdout).not.toContain(password);
   const path = parse(read('alerts/prometheus.yml')).scrape_configs[0].basic_auth.password_file;
   const root = createDebianRoot('0.28.1');
   configureDebian(loadConfig(file, sources, insights), root);
-  expect([read(`alerts/${path}`), readFileSync(join(root, 'etc/prometheus', path), 'utf8')]).toEqual([SECRET, SECRET]);
+  const copies = [read(`alerts/${path}`), readFileSync(join(root, 'etc/prometheus', path), 'utf8')];
+  expect(copies).toEqual([password, password]);
   expect(parse(read('compose.yaml')).services.prometheus.group_add).toEqual([String(statSync(folder).gid)]);
+  rmSync(join(folder, 'secrets/metrics.password'));
+  await configure(file);
+  const accepts = (text: string) => compareSync(text, parse(read('web.yml')).basic_auth_users['rackwatch-metrics']);
+  expect([accepts(password), accepts(read(`alerts/${path}`))]).toEqual([false, true]);
+});
+
+test('configure names what the jobs still need for TLS', async () => {
+  const { file, folder } = createFolder({ web_config_file: 'web.yml' });
+  const { certificate: cert, key } = await createIdentity({ commonName: 'web', usage: 'server' });
+  const tls = { cert, key, client_ca: cert, client_auth_type: 'RequireAndVerifyClientCert' };
+  writeFileSync(join(folder, 'web.yml'), JSON.stringify({ tls_server_config: tls }));
+  expect((await configure(file)).stdout).toMatch(/! .* has no subjectAltName.*\n! .* requires a client certificate/);
 });
 
 test('implicit TLS on another port names the Alertmanager that it needs', async () => {

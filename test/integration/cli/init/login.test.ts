@@ -43,19 +43,43 @@ test('the login can be refused', async () => {
   expect(output).toContain('! listen: every host that reaches 10.0.0.5:9947 can read the pages without a login');
 });
 
-test('the password is shown once, and Prometheus sends it only to rackwatch', async () => {
+test('the password is shown once, and Prometheus has its own, which it only sends to rackwatch', async () => {
   const { file, folder, output } = await initWith('10.0.0.5');
   const [, password = ''] = readLogin(output).split(':');
   const read = (path: string) => readFileSync(join(folder, path), 'utf8');
   expect((output + (await runInit({ config: file })).output).split(password)).toHaveLength(2);
   const copies = listFiles(folder).filter((path) => read(path).includes(password));
   expect(new Set(copies.map((path) => statSync(join(folder, path)).mode & 0o777))).toEqual(new Set([0o640]));
+  expect(copies.filter((path) => path.startsWith('alerts/'))).toEqual([]);
   const [rackwatch, node] = parse(read('alerts/prometheus.yml')).scrape_configs;
   expect(rackwatch).toMatchObject({
     static_configs: [{ targets: ['10.0.0.5:9947'] }],
-    basic_auth: { username: 'rackwatch' },
+    basic_auth: { username: 'rackwatch-metrics' },
   });
   expect([node.basic_auth, node.http_sd_configs[0].basic_auth]).toEqual([undefined, rackwatch.basic_auth]);
+});
+
+test.each([
+  ['10.0.0.5:9950', 'http://10.0.0.5:9950', undefined],
+  ['0.0.0.0:9950', 'http://10.0.0.5:9950', undefined],
+  ['mon.example.org:9950', 'http://mon.example.org:9950', ['mon.example.org']],
+])('--listen %s with --yes creates both logins, and prints the job', async (listen, url, hosts) => {
+  const { config, file, folder, output, text } = await runInit({ endpoint: await startPlatform({}), listen }, host);
+  expect([config.listen, config.links.rackwatch, config.hosts]).toEqual([listen, url, hosts]);
+  const read = (path: string) => readFileSync(join(folder, path), 'utf8').trim();
+  const users = read(config.web_config_file);
+  expect(Object.keys(parse(users).basic_auth_users)).toEqual(['rackwatch', 'rackwatch-metrics']);
+  expect(output).toMatch(/metrics\.password (\S+)\n.*username: rackwatch-metrics\n +password_file: \1\n/s);
+  for (const name of ['web', 'metrics']) expect(output).not.toContain(read(`secrets/${name}.password`));
+  const again = await runInit({ config: file, listen }, host);
+  expect([again.text, read(config.web_config_file)]).toEqual([text, users]);
+  expect(again.output).not.toContain('no longer listen');
+  const moved = await runInit({ config: file, listen: '[fd00::5]:9951' }, host);
+  expect(moved.config).toMatchObject({ listen: '[fd00::5]:9951', links: { rackwatch: 'http://[fd00::5]:9951' } });
+});
+
+test('an invalid --listen is refused before the server is asked', async () => {
+  await expect(runInit({ endpoint: 'unix:///nowhere', listen: '10.0.0.5' })).rejects.toThrow('use HOST:PORT');
 });
 
 test('a web configuration without users gets the login and keeps its lines', async () => {
