@@ -1,13 +1,14 @@
 # Runs rackwatch, Prometheus, Alertmanager and Grafana on one Linux host:
 #   docker compose up                      the demo: a simulated cluster, no configuration, no notifications
-#   docker compose --profile cluster up    your cluster; needs ./rackwatch/rackwatch.yaml and its keys
+#   docker compose --profile cluster up    your cluster; needs ./rackwatch from `rackwatch init` or `rackwatch configure`
 #   docker compose --profile ha up         the same with two replicas of rackwatch, Prometheus and Alertmanager
 # Steps for a cluster, updates and other commands: docs/guides/deployment.md.
 # All services listen on loopback only: Grafana 3000, Prometheus 9090, Alertmanager 9093, rackwatch 9947; with `ha` also 9091,
 # 9095 and 9948, and 9094 and 9096 between the Alertmanagers. They use the host network, so the files in alerts/ work with and
 # without containers.
 # Secrets are files: those of rackwatch in ./rackwatch, those of Alertmanager in ./alerts. rackwatch runs as RACKWATCH_UID,
-# and Prometheus and Alertmanager read their secrets through RACKWATCH_GID. Set ALERTS_FOLDER=./rackwatch/alerts to use the files from `rackwatch init`.
+# and the other programs read their secrets through RACKWATCH_GID. Set ALERTS_FOLDER=./rackwatch/alerts to use the files from `rackwatch init`.
+# With these files, all pages ask for the user rackwatch and the password in ./rackwatch/secrets/web.password. The demo has no login.
 # Settings: see .env.example. Access from another machine: ssh -L 3000:127.0.0.1:3000 HOST, then http://127.0.0.1:3000.
 # Docker Desktop: turn on "Enable host networking" in Settings, Resources, Network.
 x-contained: &contained
@@ -58,20 +59,31 @@ x-alertmanager: &alertmanager
   group_add: ["${RACKWATCH_GID:-1000}"]
   mem_limit: 256m
 
+x-grafana-settings: &grafana-settings
+  GF_SERVER_HTTP_ADDR: ${GRAFANA_ADDRESS:-127.0.0.1}
+  GF_SERVER_HTTP_PORT: ${GRAFANA_PORT:-3000}
+  GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /var/lib/grafana/dashboards/overview.json
+  # Grafana would stop its bundled Prometheus plugin to update it, fail on the read-only root, and have no data source.
+  GF_PLUGINS_PREINSTALL_AUTO_UPDATE: "false"
+
+x-grafana-logins: &grafana-logins
+  type: bind
+  source: ${RACKWATCH_FOLDER:-./rackwatch}/grafana
+  target: /etc/grafana/logins
+  read_only: true
+  # `rackwatch configure` writes this folder.
+  bind: { create_host_path: false }
+
 x-grafana: &grafana
   <<: *contained
   image: grafana/grafana:13.2.3
   user: "472:0"
   mem_limit: 1g
   environment:
-    GF_SERVER_HTTP_ADDR: ${GRAFANA_ADDRESS:-127.0.0.1}
-    GF_SERVER_HTTP_PORT: ${GRAFANA_PORT:-3000}
-    # Anonymous users of this host can view dashboards but not change them, so no password is needed.
-    GF_AUTH_ANONYMOUS_ENABLED: "true"
-    GF_SECURITY_DISABLE_INITIAL_ADMIN_CREATION: "true"
-    GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /var/lib/grafana/dashboards/overview.json
-    # Grafana would stop its bundled Prometheus plugin to update it, fail on the read-only root, and have no data source.
-    GF_PLUGINS_PREINSTALL_AUTO_UPDATE: "false"
+    <<: *grafana-settings
+    GF_SECURITY_ADMIN_USER: rackwatch
+    # Grafana does not start if it cannot read the file. It only creates the user once, and then stores the password itself.
+    GF_SECURITY_ADMIN_PASSWORD: $$__file{/etc/grafana/logins/admin.password}
   healthcheck: { test: [CMD, wget, -q, --spider, "http://${GRAFANA_ADDRESS:-127.0.0.1}:${GRAFANA_PORT:-3000}/api/health"], start_period: 1m }
 
 services:
@@ -94,11 +106,12 @@ services:
     <<: [*demo, *rackwatch]
     command: [demo, --listen, "127.0.0.1:9947"]
 
-  prometheus: &single-prometheus
+  prometheus:
     <<: *prometheus
     profiles: [cluster]
     command:
       - --config.file=/etc/prometheus/prometheus.yml
+      - --web.config.file=/etc/prometheus/logins/prometheus-web.yml
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=${PROMETHEUS_RETENTION:-90d}
       # By default, a restart resolves alerts with a `for` of less than ten minutes, and they fire again later.
@@ -107,12 +120,22 @@ services:
       - --web.external-url=${PROMETHEUS_URL:-http://127.0.0.1:9090}
       - --web.route-prefix=/
     volumes: ["${ALERTS_FOLDER:-./alerts}:/etc/prometheus:ro", "prometheus:/prometheus"]
-    healthcheck: { test: [CMD, promtool, check, healthy, "--url=http://127.0.0.1:9090"] }
+    healthcheck:
+      test: [CMD, promtool, check, healthy, "--url=http://127.0.0.1:9090", --http.config.file=/etc/prometheus/logins/prometheus-client.yml]
 
   # The demo has its own services and volumes, so it leaves a real installation alone even within the same project.
   prometheus-demo:
-    <<: [*demo, *single-prometheus]
+    <<: [*demo, *prometheus]
+    command:
+      - --config.file=/etc/prometheus/prometheus.yml
+      - --storage.tsdb.path=/prometheus
+      - --storage.tsdb.retention.time=${PROMETHEUS_RETENTION:-90d}
+      - --rules.alert.for-grace-period=1m
+      - --web.listen-address=127.0.0.1:9090
+      - --web.external-url=${PROMETHEUS_URL:-http://127.0.0.1:9090}
+      - --web.route-prefix=/
     volumes: ["./alerts:/etc/prometheus:ro", "prometheus-demo:/prometheus"]
+    healthcheck: { test: [CMD, promtool, check, healthy, "--url=http://127.0.0.1:9090"] }
 
   prometheus-a:
     <<: *prometheus
@@ -120,6 +143,7 @@ services:
     environment: { REPLICA: a }
     command:
       - --config.file=/etc/prometheus/prometheus-ha.yml
+      - --web.config.file=/etc/prometheus/logins/prometheus-web.yml
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=${PROMETHEUS_RETENTION:-90d}
       - --rules.alert.for-grace-period=1m
@@ -127,7 +151,8 @@ services:
       - --web.external-url=${PROMETHEUS_URL:-http://127.0.0.1:9090}
       - --web.route-prefix=/
     volumes: ["${ALERTS_FOLDER:-./alerts}:/etc/prometheus:ro", "prometheus:/prometheus"]
-    healthcheck: { test: [CMD, promtool, check, healthy, "--url=http://127.0.0.1:9090"] }
+    healthcheck:
+      test: [CMD, promtool, check, healthy, "--url=http://127.0.0.1:9090", --http.config.file=/etc/prometheus/logins/prometheus-client.yml]
 
   prometheus-b:
     <<: *prometheus
@@ -135,6 +160,7 @@ services:
     environment: { REPLICA: b }
     command:
       - --config.file=/etc/prometheus/prometheus-ha.yml
+      - --web.config.file=/etc/prometheus/logins/prometheus-web.yml
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=${PROMETHEUS_RETENTION:-90d}
       - --rules.alert.for-grace-period=1m
@@ -143,7 +169,8 @@ services:
       - --web.external-url=${PROMETHEUS_URL:-http://127.0.0.1:9090}
       - --web.route-prefix=/
     volumes: ["${ALERTS_FOLDER:-./alerts}:/etc/prometheus:ro", "prometheus-b:/prometheus"]
-    healthcheck: { test: [CMD, promtool, check, healthy, "--url=http://127.0.0.1:9091"] }
+    healthcheck:
+      test: [CMD, promtool, check, healthy, "--url=http://127.0.0.1:9091", --http.config.file=/etc/prometheus/logins/prometheus-client.yml]
 
   alertmanager-demo:
     <<: [*demo, *alertmanager]
@@ -160,6 +187,7 @@ services:
     profiles: [cluster]
     command:
       - --config.file=/etc/alertmanager/alertmanager.yml
+      - --web.config.file=/etc/alertmanager/logins/alertmanager-web.yml
       - --storage.path=/alertmanager
       - --web.listen-address=127.0.0.1:9093
       - --web.external-url=${ALERTMANAGER_URL:-http://127.0.0.1:9093}
@@ -167,13 +195,15 @@ services:
       - --enable-feature=receiver-name-in-metrics
       - --cluster.listen-address=
     volumes: ["${ALERTS_FOLDER:-./alerts}:/etc/alertmanager:ro", "alertmanager:/alertmanager"]
-    healthcheck: { test: [CMD, amtool, "--alertmanager.url=http://127.0.0.1:9093", cluster, show] }
+    healthcheck:
+      test: [CMD, amtool, "--alertmanager.url=http://127.0.0.1:9093", --http.config.file=/etc/alertmanager/logins/alertmanager-client.yml, cluster, show]
 
   alertmanager-a:
     <<: *alertmanager
     profiles: [ha]
     command:
       - --config.file=/etc/alertmanager/alertmanager.yml
+      - --web.config.file=/etc/alertmanager/logins/alertmanager-web.yml
       - --storage.path=/alertmanager
       - --web.listen-address=127.0.0.1:9093
       - --web.external-url=${ALERTMANAGER_URL:-http://127.0.0.1:9093}
@@ -182,13 +212,15 @@ services:
       - --cluster.listen-address=127.0.0.1:9094
       - --cluster.peer=127.0.0.1:9096
     volumes: ["${ALERTS_FOLDER:-./alerts}:/etc/alertmanager:ro", "alertmanager:/alertmanager"]
-    healthcheck: { test: [CMD, amtool, "--alertmanager.url=http://127.0.0.1:9093", cluster, show] }
+    healthcheck:
+      test: [CMD, amtool, "--alertmanager.url=http://127.0.0.1:9093", --http.config.file=/etc/alertmanager/logins/alertmanager-client.yml, cluster, show]
 
   alertmanager-b:
     <<: *alertmanager
     profiles: [ha]
     command:
       - --config.file=/etc/alertmanager/alertmanager.yml
+      - --web.config.file=/etc/alertmanager/logins/alertmanager-web.yml
       - --storage.path=/alertmanager
       - --web.listen-address=127.0.0.1:9095
       - --web.external-url=${ALERTMANAGER_URL:-http://127.0.0.1:9093}
@@ -197,18 +229,27 @@ services:
       - --cluster.listen-address=127.0.0.1:9096
       - --cluster.peer=127.0.0.1:9094
     volumes: ["${ALERTS_FOLDER:-./alerts}:/etc/alertmanager:ro", "alertmanager-b:/alertmanager"]
-    healthcheck: { test: [CMD, amtool, "--alertmanager.url=http://127.0.0.1:9095", cluster, show] }
+    healthcheck:
+      test: [CMD, amtool, "--alertmanager.url=http://127.0.0.1:9095", --http.config.file=/etc/alertmanager/logins/alertmanager-client.yml, cluster, show]
 
   grafana:
     <<: *grafana
     profiles: [cluster]
+    group_add: ["${RACKWATCH_GID:-1000}"]
     volumes:
+      - *grafana-logins
       - ./dashboards/provisioning:/etc/grafana/provisioning:ro
+      - ./dashboards/provisioning/datasources-login:/etc/grafana/provisioning/datasources:ro
       - ./dashboards:/var/lib/grafana/dashboards:ro
       - grafana:/var/lib/grafana
 
   grafana-demo:
     <<: [*demo, *grafana]
+    environment:
+      <<: *grafana-settings
+      # Anonymous users of this host can view the simulated cluster, but change nothing.
+      GF_AUTH_ANONYMOUS_ENABLED: "true"
+      GF_SECURITY_DISABLE_INITIAL_ADMIN_CREATION: "true"
     volumes:
       - ./dashboards/provisioning:/etc/grafana/provisioning:ro
       - ./dashboards:/var/lib/grafana/dashboards:ro
@@ -217,7 +258,9 @@ services:
   grafana-ha: # has a data source for each Prometheus server
     <<: *grafana
     profiles: [ha]
+    group_add: ["${RACKWATCH_GID:-1000}"]
     volumes:
+      - *grafana-logins
       - ./dashboards/provisioning:/etc/grafana/provisioning:ro
       - ./dashboards/provisioning/datasources-ha:/etc/grafana/provisioning/datasources:ro
       - ./dashboards:/var/lib/grafana/dashboards:ro

@@ -19,7 +19,7 @@ export async function configure({ config: file = '', for: name }: CliOptions): P
   const config = loadConfig(file, sources, insights);
   print(...createMissingWebConfig(config));
   if (setup === 'debian') await installPackages(systemHost);
-  const outcomes = writeSetup(setup, file, config, systemHost.root);
+  const { outcomes } = writeSetup(setup, file, config, systemHost.root);
   if (setup === 'debian') print('', `Next: ${restartCommand}`);
   else print('', ...(setup === 'existing' ? describeAdditions(file, config) : describeWaysToStart(file)));
   return hasConflict(outcomes) ? 1 : 0;

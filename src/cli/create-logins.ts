@@ -1,9 +1,16 @@
 import { randomBytes } from 'node:crypto';
 import { chmodSync, chownSync, existsSync, mkdirSync, statSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import { compareSync, hashSync } from 'bcryptjs';
 import { isMap, parseDocument } from 'yaml';
-import { findPassword, METRICS_USER, metricsPasswordFileOf, OWN_USER, passwordFileOf } from '../config/logins.ts';
+import {
+  alertsPasswordFileOf,
+  findPassword,
+  METRICS_USER,
+  metricsPasswordFileOf,
+  OWN_USER,
+  passwordFileOf,
+} from '../config/logins.ts';
 import type { Config } from '../config/schema.ts';
 import { loadWebConfig } from '../http/web-config.ts';
 import { readText } from '../protocols/text-file.ts';
@@ -12,7 +19,7 @@ import { replaceFile } from './replace-file.ts';
 
 /** 120 random bits cannot be guessed at any cost, and a low one keeps wrong passwords cheap for the server. */
 const PASSWORD_BYTES = 15;
-const BCRYPT_COST = 6;
+export const BCRYPT_COST = 6;
 
 /** `serve` must be able to read the file, whatever the umask is, and also if root writes to the folder of a user. */
 function createPrivateFile(file: string, text: string, configFile: string): void {
@@ -34,7 +41,11 @@ function preparePassword(file: string, configFile: string): string {
   const saved = findPassword(file)?.reveal();
   if (saved) return saved;
   const password = randomBytes(PASSWORD_BYTES).toString('hex');
-  createPrivateFile(file, `${password}\n`, configFile);
+  try {
+    createPrivateFile(file, `${password}\n`, configFile);
+  } catch (cause) {
+    throw new Error(`cannot save a new password; if the folder is read-only, put a random one into ${file}`, { cause });
+  }
   return password;
 }
 
@@ -61,12 +72,29 @@ export function createMissingWebConfig({ file, web_config_file: webConfig }: Con
   return [`Written: ${webConfig}. Log in as ${OWN_USER} with the password in ${passwordFileOf(webConfig)}.`];
 }
 
-/** If rackwatch requires a password, makes it accept the saved one of Prometheus. */
-export function prepareMetricsLogin({ file, web_config_file: webConfig }: Config): void {
-  if (file === undefined || webConfig === undefined) return;
-  const { users } = loadWebConfig(webConfig);
-  if (users.size === 0) return;
-  const password = preparePassword(metricsPasswordFileOf(file), file);
-  const hash = users.get(METRICS_USER);
-  if (hash === undefined || !compareSync(password, hash)) setUser(webConfig, METRICS_USER, password, file);
+/** The passwords of a Prometheus, an Alertmanager and a Grafana that `configure` sets up. */
+export interface Passwords {
+  readonly metrics: string;
+  readonly alerts: string;
+  readonly person: string;
+  readonly personFile: string;
+  /** The hashes of the people in the web configuration of rackwatch, by user. */
+  readonly people: ReadonlyMap<string, string>;
+}
+
+/** Saves the passwords that are missing. If rackwatch requires a password, makes it accept that of Prometheus. */
+export function preparePasswords({ file, web_config_file: webConfig }: Config): Passwords {
+  if (file === undefined) throw new Error('the configuration has no file, beside which its passwords are saved');
+  const people = new Map(webConfig === undefined ? [] : loadWebConfig(webConfig).users);
+  const metrics = preparePassword(metricsPasswordFileOf(file), file);
+  const hash = people.get(METRICS_USER);
+  if (webConfig !== undefined && people.size > 0 && !(hash && compareSync(metrics, hash)))
+    setUser(webConfig, METRICS_USER, metrics, file);
+  people.delete(METRICS_USER);
+  const ownFile = passwordFileOf(webConfig ?? file);
+  // Grafana takes no hash, and a hand-written web configuration has nothing else.
+  const personFile =
+    people.size === 0 || existsSync(ownFile) ? ownFile : join(dirname(file), 'secrets/grafana.password');
+  const alerts = preparePassword(alertsPasswordFileOf(file), file);
+  return { metrics, alerts, person: preparePassword(personFile, file), personFile, people };
 }

@@ -17,7 +17,7 @@ export interface Host {
   /** Like `run`, for a package manager: it shows its output, asks nothing and has no timeout. */
   runVisibly(program: string, ...args: readonly string[]): Promise<void>;
   /** @returns the body @throws unless the status is 2xx */
-  get(url: string): Promise<string>;
+  get(url: string, authorization?: string): Promise<string>;
   /** Calls a synchronous function with the file rights of this user. Needs root. */
   asUser<T>(name: string, work: () => T): T;
 }
@@ -59,8 +59,9 @@ export const systemHost: Host = {
     const [code, signal] = await once(child, 'close');
     if (code !== 0) throw new Error(`${program} has ended with ${signal ?? `the exit code ${code}`}`);
   },
-  async get(url) {
-    const response = await fetchUrl(url, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) });
+  async get(url, authorization) {
+    const headers = authorization ? { authorization } : {};
+    const response = await fetchUrl(url, { headers, signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) });
     const text = await response.text();
     if (!response.ok) throw new Error(`HTTP ${response.status}`);
     return text;

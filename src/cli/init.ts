@@ -255,7 +255,7 @@ function finishFolder(file: string, config: Config): boolean {
     );
     return false;
   }
-  print(...describeOutcomes(configureFolder(file, config), folder));
+  print(...describeOutcomes(configureFolder(file, config).outcomes, folder));
   const receivers = listReceivers(config.notify);
   print(...describeReceivers(receivers), ...describeProxy(receivers, readProxy(config.proxy)), '');
   return true;

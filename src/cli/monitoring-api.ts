@@ -1,12 +1,14 @@
 import { tryReadText } from '../config/configured-file.ts';
-import { loadHttpOptions } from '../config/http-access.ts';
 import { loadConfig } from '../config/load.ts';
+import { loadLinkOptions, localOptions } from '../config/monitoring-access.ts';
 import { LOCAL_ALERTMANAGER, LOCAL_PROMETHEUS } from '../config/notify.ts';
 import type { Config } from '../config/schema.ts';
+import { stripBrackets } from '../engine/brackets.ts';
 import { insights } from '../insights/index.ts';
 import { JsonApi } from '../protocols/prometheus/api.ts';
 import { sources } from '../sources/index.ts';
 import { findConfig } from './default-config.ts';
+import { isLoopback } from './listen-address.ts';
 import type { CliOptions } from './options.ts';
 
 export interface OptionalConfig {
@@ -37,9 +39,11 @@ const localAddresses = { alertmanager: LOCAL_ALERTMANAGER, prometheus: LOCAL_PRO
 /** These commands read all rules and targets of a Prometheus, which may have many other jobs. */
 const maxBodyBytes = 256 * 1024 * 1024;
 
+const isOnThisHost = (url: string): boolean => isLoopback(stripBrackets(URL.parse(url)?.hostname ?? ''));
+
 /**
  * Uses the address of the flag, of `links`, or of this host, in that order. The login and the TLS settings of `links`
- * only go to the address in `links`.
+ * only go to the address in `links`. The generated login also goes to loopback.
  */
 export function openMonitoringApi(
   program: keyof typeof localAddresses,
@@ -47,9 +51,11 @@ export function openMonitoringApi(
   { config, problem }: OptionalConfig,
 ): JsonApi {
   const [flag, link] = [options[program], config?.links[program]];
-  if (flag !== undefined) return new JsonApi({ url: flag, maxBodyBytes });
-  if (config && link) return new JsonApi({ url: link, maxBodyBytes, ...loadHttpOptions(config.links) });
+  const local = config && localOptions(config, program);
+  if (flag !== undefined) return new JsonApi({ url: flag, maxBodyBytes, ...(isOnThisHost(flag) && local) });
+  if (config && link) return new JsonApi({ url: link, maxBodyBytes, ...loadLinkOptions(config, program) });
   const url = localAddresses[program];
-  if (problem) process.stderr.write(`rackwatch: ${problem}, so links.${program} is not known. Trying ${url}.\n`);
-  return new JsonApi({ url, maxBodyBytes });
+  if (problem)
+    process.stderr.write(`rackwatch: ${problem}, so links.${program} and its login are not known. Trying ${url}.\n`);
+  return new JsonApi({ url, maxBodyBytes, ...local });
 }

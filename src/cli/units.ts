@@ -13,7 +13,7 @@ const START_TIMEOUT_MS = 120_000;
 export const logCommand = (unit: string): string => `${sudo}journalctl -e -u ${unit}`;
 
 /** The files with which the operator masks, replaces or extends a unit. systemd only knows them after a reload. */
-export function listOverrides({ root }: Host, unit: string): readonly string[] {
+export function listOverrides({ root }: Pick<Host, 'root'>, unit: string): readonly string[] {
   const files: string[] = [];
   for (const folder of ['etc', 'run', 'usr/local/lib']) {
     const file = join(root, folder, `systemd/system/${unit}.service`);

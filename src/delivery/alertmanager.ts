@@ -1,4 +1,4 @@
-import { loadHttpOptions } from '../config/http-access.ts';
+import { loadLinkOptions, localOptions } from '../config/monitoring-access.ts';
 import { LOCAL_ALERTMANAGER } from '../config/notify.ts';
 import { type Config, clusterLabelOf } from '../config/schema.ts';
 import { codeOf, describeError, type ErrorCode } from '../engine/errors.ts';
@@ -24,7 +24,7 @@ export class AlertmanagerLink {
   readonly #isConfigured: boolean;
   readonly #memory: Memory;
 
-  /** @param isConfigured whether this is `links.alertmanager`. The local address is a guess, so it gets no login. */
+  /** @param isConfigured whether this is `links.alertmanager`, and not the local address, which is a guess */
   constructor(getConfig: () => Config, isConfigured: boolean, memory: Memory) {
     this.#memory = memory;
     this.#getConfig = getConfig;
@@ -98,9 +98,13 @@ export class AlertmanagerLink {
   }
 
   async #use<T>(request: (api: JsonApi, signal: AbortSignal) => Promise<T>): Promise<T> {
-    const { links } = this.#getConfig();
-    const url = this.#isConfigured ? links.alertmanager : undefined;
-    const api = new JsonApi(url ? { url, ...loadHttpOptions(links) } : { url: LOCAL_ALERTMANAGER });
+    const config = this.#getConfig();
+    const url = this.#isConfigured ? config.links.alertmanager : undefined;
+    const api = new JsonApi(
+      url
+        ? { url, ...loadLinkOptions(config, 'alertmanager') }
+        : { url: LOCAL_ALERTMANAGER, ...localOptions(config, 'alertmanager') },
+    );
     return request(api, AbortSignal.timeout(TIMEOUT_MS)).finally(() => api.close());
   }
 }

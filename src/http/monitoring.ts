@@ -1,6 +1,6 @@
 import type { Logger } from 'pino';
 import { type VerdictState, verdictStates } from '../checks/framework/finding.ts';
-import { loadHttpOptions } from '../config/http-access.ts';
+import { loadLinkOptions } from '../config/monitoring-access.ts';
 import type { Config } from '../config/schema.ts';
 import { describeError } from '../engine/errors.ts';
 import { JsonApi, type Range, type RangeSeries, readRange } from '../protocols/prometheus/api.ts';
@@ -13,20 +13,20 @@ const TIMEOUT_MS = 10_000;
 /** Step of the range query. Each step has every state that occurred within it. */
 const STEP_MS = 5 * 60_000;
 
-type Links = Config['links'];
+type Settings = Pick<Config, 'file' | 'links'>;
 
 /** Reads Prometheus in the background, so that the page never waits for it. */
 export class MonitoringReader {
   readonly #log: Logger;
-  readonly #getLinks: () => Links;
-  #appliedLinks: Links | undefined;
+  readonly #getConfig: () => Settings;
+  #appliedLinks: Config['links'] | undefined;
   #prometheus: JsonApi | undefined;
   #requestedAtMs = Number.NEGATIVE_INFINITY;
   #result: MonitoringData = {};
 
-  /** `getLinks` is a function because a reload can change the `links` section of the configuration. */
-  constructor(getLinks: () => Links, log: Logger) {
-    this.#getLinks = getLinks;
+  /** `getConfig` is a function because a reload can change the `links` section of the configuration. */
+  constructor(getConfig: () => Settings, log: Logger) {
+    this.#getConfig = getConfig;
     this.#log = log;
   }
 
@@ -55,16 +55,18 @@ export class MonitoringReader {
   }
 
   #updateClients(): void {
-    const links = this.#getLinks();
+    const config = this.#getConfig();
+    const { links } = config;
     if (links === this.#appliedLinks) return;
     void this.close();
     this.#appliedLinks = links;
     this.#requestedAtMs = Number.NEGATIVE_INFINITY;
-    this.#prometheus = links.prometheus && new JsonApi({ url: links.prometheus, ...loadHttpOptions(links) });
+    this.#prometheus =
+      links.prometheus && new JsonApi({ url: links.prometheus, ...loadLinkOptions(config, 'prometheus') });
   }
 
   async #readHistory(api: JsonApi, nowMs: number): Promise<ReadonlyMap<HistoryScope, readonly Span[]>> {
-    const { cluster } = this.#getLinks();
+    const { cluster } = this.#getConfig().links;
     const selector = cluster === undefined ? '' : `{cluster=${JSON.stringify(cluster)}}`;
     const toMs = Math.floor(nowMs / STEP_MS) * STEP_MS;
     const range = { fromMs: toMs - HISTORY_MS, toMs, stepMs: STEP_MS };

@@ -55,7 +55,7 @@ function sendPage(request: FastifyRequest, reply: FastifyReply, { html, isFound 
 
 /** The pages with their files, their runbooks and their updates. */
 export function pageRoutes(server: FastifyInstance, app: App, requiresLogin: () => boolean): void {
-  const monitoring = new MonitoringReader(() => app.config.links, app.log);
+  const monitoring = new MonitoringReader(() => app.config, app.log);
   server.addHook('onClose', () => monitoring.close());
   const stateOfButtons = acceptRoute(server, app, requiresLogin);
   const visitOf = ({ params, url }: Pick<FastifyRequest, 'params' | 'url'>, reboots?: Visit['reboots']): Visit => {

@@ -36,8 +36,14 @@ test('URLs for curl contain no characters with a special meaning', () => {
   expect(addresses.filter((address) => /[[\]{}<>"|\\^`]/.test(address))).toEqual([]);
 });
 
+test('requests to rackwatch, Prometheus and Alertmanager have a login', () => {
+  const requests = [...callsOf('curl'), ...callsOf('promtool')].filter((call) => /:(9947|909[03])\b/.test(call));
+  expect(requests.length).toBeGreaterThan(20);
+  expect(requests.filter((call) => !call.startsWith('curl -su rackwatch '))).toEqual([]);
+});
+
 test('queries for Prometheus use existing series', () => {
-  const queries = callsOf('promtool').flatMap((call) => /^promtool query instant \S+ '(.+)'$/.exec(call)?.[1] ?? []);
+  const queries = callsOf('curl').flatMap((call) => /--data-urlencode 'query=(.+)'$/.exec(call)?.[1] ?? []);
   expect(queries.length).toBeGreaterThan(4);
   expect(queries.flatMap((query) => labelsOf(query, catalogue).problems)).toEqual([]);
 });

@@ -181,6 +181,21 @@ test.each(services.filter(([name]) => name.startsWith('grafana')))(
   },
 );
 
+test('only the demo has no login', () => {
+  for (const [name, { command = [], environment = {} }] of services) {
+    const isDemo = name.endsWith('-demo');
+    const webFile = /--web\.config\.file=(\S+)/.exec(command.join(' '))?.[1];
+    if (/^(prometheus|alertmanager)/.test(name))
+      expect(webFile !== undefined && existsSync(hostPathOf(name, webFile)), name).toBe(!isDemo);
+    if (!name.startsWith('grafana')) continue;
+    const dataSource = readFileSync(hostPathOf(name, '/etc/grafana/provisioning/datasources/prometheus.yml'), 'utf8');
+    const { GF_AUTH_ANONYMOUS_ENABLED: anonymous, GF_SECURITY_ADMIN_PASSWORD: password } = environment;
+    expect([anonymous, password, dataSource.includes('basicAuth: true')], name).toEqual(
+      isDemo ? ['true', undefined, false] : [undefined, '$$__file{/etc/grafana/logins/admin.password}', true],
+    );
+  }
+});
+
 test('.env.example lists every variable with its default', () => {
   const defaults = [...read('docker-compose.yml').matchAll(variable)].map(([, name, value]) => `${name}=${value}`);
   const documented = read('.env.example').match(/^\w+=.*$/gm) ?? [];
@@ -200,6 +215,7 @@ test('Grafana has a data source for every Prometheus of its profile', () => {
       )
       .sort();
   expect(urls('datasources')).toEqual(listens('demo'));
+  expect(urls('datasources-login')).toEqual(listens('cluster'));
   expect(urls('datasources-ha')).toEqual(listens('ha'));
 });
 

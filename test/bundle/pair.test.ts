@@ -66,7 +66,7 @@ test('each rackwatch probes the BMCs of a fleet, with its own name as label', ()
   const relabelling = bmcJob(single)?.relabel_configs ?? [];
   expect(bmcJob(pair)?.relabel_configs).toEqual([
     ...relabelling.slice(0, -2),
-    { source_labels: ['__meta_url'], regex: 'http://([^/]+)/.*', target_label: '__address__' },
+    { source_labels: ['__meta_url'], regex: 'https?://([^/]+)/.*', target_label: '__address__' },
     { source_labels: ['__param_target', '__address__'], separator: ' by ', target_label: 'instance' },
   ]);
 });

@@ -116,7 +116,9 @@ describe.each([
     const endpoints = interceptRequests();
     prepare();
     const { stderr } = await runCommand(...command);
-    expect(stderr).toMatch(new RegExp(`rackwatch.yaml ${problem}.*links.alertmanager is not known. Trying`));
+    expect(stderr).toMatch(
+      new RegExp(`rackwatch.yaml ${problem}.*links.alertmanager and its login are not known. Trying`),
+    );
     expect(stderr).not.toContain('sesame');
     expect(endpoints()).toEqual(local);
   });

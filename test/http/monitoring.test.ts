@@ -61,7 +61,7 @@ test('uses the path prefix of a proxy and the label of the cluster', async () =>
     '/prom/api/v1/query_range': matrix({ metric: { part: 'cluster', state: 'ok' }, values: [[300, '1']] }),
   };
   const links = { prometheus: new WebUrl(`${origin}/prom/`), cluster: 'a"b' };
-  const reader = new MonitoringReader(() => links, pino({ level: 'silent' }));
+  const reader = new MonitoringReader(() => ({ links }), pino({ level: 'silent' }));
   reader.read(at(10));
   await reader.refresh(at(10));
   const known = reader.read(at(10));
@@ -81,7 +81,7 @@ test.each([
   const lines: string[] = [];
   const log = pino({ level: 'warn' }, { write: (line: string) => void lines.push(line) });
   answers = { '/api/v1/query_range': answer };
-  const reader = new MonitoringReader(() => links, log);
+  const reader = new MonitoringReader(() => ({ links }), log);
   const links = { prometheus: new WebUrl(origin) };
   reader.read(0);
   await reader.refresh(0);

@@ -66,7 +66,7 @@ export async function recordSetup(tree: string, rack: DemoRack, destination: str
   try {
     // Otherwise `init` creates random passwords, which look like real secrets.
     mkdirSync(join(folder, 'secrets'));
-    for (const name of ['web', 'metrics'])
+    for (const name of ['web', 'metrics', 'alerts'])
       writeFileSync(join(folder, `secrets/${name}.password`), 'hunter2\n', { mode: 0o600 });
     const lookups = { ...fakeLookups({}, folder), hasNodeExporter: async () => true };
     await setUp(options, prompt, lookups, hostWithoutSystemd);

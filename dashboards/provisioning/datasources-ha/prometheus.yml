@@ -10,6 +10,10 @@ datasources:
     url: http://127.0.0.1:9090
     isDefault: true
     editable: false
+    basicAuth: true
+    basicAuthUser: rackwatch-metrics
+    secureJsonData:
+      basicAuthPassword: $__file{/etc/grafana/logins/metrics.password}
     jsonData:
       httpMethod: POST
       timeInterval: 15s
@@ -19,6 +23,10 @@ datasources:
     access: proxy
     url: http://127.0.0.1:9091
     editable: false
+    basicAuth: true
+    basicAuthUser: rackwatch-metrics
+    secureJsonData:
+      basicAuthPassword: $__file{/etc/grafana/logins/metrics.password}
     jsonData:
       httpMethod: POST
       timeInterval: 15s

@@ -11,7 +11,14 @@ import { createMissingWebConfig } from '../create-logins.ts';
 import { type Host, hasServiceUnit, isServiceConfig, runsSystemd } from '../host.ts';
 import { print } from '../print.ts';
 import { sudo, suggestCommand } from '../suggest-command.ts';
-import { isConfigured, isConfiguredFrom, listMissingPackages, packages, readOrigin } from './debian.ts';
+import {
+  configureDebian,
+  isConfigured,
+  isConfiguredFrom,
+  listMissingPackages,
+  packages,
+  readOrigin,
+} from './debian.ts';
 import { configureFolder, hasOwnLabel, isWritten } from './folder.ts';
 import { describeAdditions, describeComposeUpdate, describeWaysToStart } from './instructions.ts';
 import { type Reload, reloadProgram, reloadService } from './reload.ts';
@@ -28,20 +35,28 @@ export async function apply(file: string, host: Host): Promise<boolean> {
   const config = loadConfig(file, sources, insights);
   print(...createMissingWebConfig(config));
   if (isService && host.isRoot) checkForService(file, host);
-  const { next, outcomes } = (isDebian ? updateDebian : updateFolder)(file, config, host);
-  const hasReloaded = await reloadAll({ isDebian, isService }, host);
+  const { isHalfDone, next, outcomes } = (isDebian ? updateDebian : updateFolder)(file, config, host);
+  const hasReloaded = await reloadAll({ isDebian, isService }, config, host);
+  if (isHalfDone) finishLogins(file, config, host, hasReloaded);
   if (next.length > 0) print('', ...next);
   return hasReloaded && !hasConflict(outcomes);
 }
 
+/** Alertmanager would refuse the alerts of a Prometheus that still runs with its old configuration. */
+function finishLogins(file: string, config: Config, { root }: Host, hasReloaded: boolean): void {
+  if (hasReloaded) print(...configureDebian(config, root, file).loginNotes);
+  else print('! The logins of Prometheus and Alertmanager stay as they are until all programs have reloaded.');
+}
+
 async function reloadAll(
   { isDebian, isService }: Record<'isDebian' | 'isService', boolean>,
+  config: Config,
   host: Host,
 ): Promise<boolean> {
   const reloads = new Map<string, Reload>();
   if (host.isRoot && runsSystemd(host)) {
     for (const program of isDebian ? alertingPrograms : [])
-      reloads.set(packages[program], await reloadProgram(program, host));
+      reloads.set(packages[program], await reloadProgram(program, config, host));
     if (isService) reloads.set('rackwatch', await reloadService(host));
   } else if (isDebian) print('systemd does not run. Next: restart prometheus and prometheus-alertmanager.');
   const stopped = [...reloads.keys()].filter((unit) => reloads.get(unit) === 'stopped');
@@ -60,13 +75,13 @@ function checkForService(file: string, host: Host): void {
 }
 
 /** Also updates the folder, whose dashboards a Grafana may read, and which would keep the old secrets. */
-function updateDebian(file: string, config: Config, { root }: Host) {
-  const outcomes = writeSetup('debian', file, config, root);
+function updateDebian(file: string, config: Config, host: Host) {
+  const { isHalfDone, outcomes } = writeSetup('debian', file, config, host.root, runsSystemd(host));
   const folder = dirname(resolve(file));
-  const ofFolder = isWritten(folder) ? [...configureFolder(file, config)] : [];
+  const ofFolder = isWritten(folder) ? [...configureFolder(file, config).outcomes] : [];
   const dashboards = ofFolder.filter(([path, outcome]) => path.startsWith('dashboards/') && outcome !== 'unchanged');
   if (dashboards.length > 0) print(...describeOutcomes(new Map(dashboards), folder));
-  return { outcomes, next: [] };
+  return { isHalfDone, outcomes, next: [] };
 }
 
 function updateFolder(file: string, config: Config, { root }: Host) {
@@ -76,11 +91,11 @@ function updateFolder(file: string, config: Config, { root }: Host) {
   const hasPackages = isConfigured(root) && listMissingPackages(root).length === 0;
   const isCompose = isWritten(folder) && hasDocker && !hasPackages;
   forgetDebian(file);
-  const outcomes = writeSetup(isShared ? 'existing' : 'compose', file, config, root);
+  const written = writeSetup(isShared ? 'existing' : 'compose', file, config, root);
   if (hasPackages)
     print(
       `! /etc/prometheus is unchanged, because it was written from ${readOrigin(root) ?? 'an unknown configuration'}. --for debian takes it over.`,
     );
-  if (isShared) return { outcomes, next: describeAdditions(file, config) };
-  return { outcomes, next: isCompose ? describeComposeUpdate(file) : describeWaysToStart(file) };
+  if (isShared) return { ...written, next: describeAdditions(file, config) };
+  return { ...written, next: isCompose ? describeComposeUpdate(file) : describeWaysToStart(file) };
 }

@@ -12,6 +12,7 @@ import type { GeneratedFile } from './written-files.ts';
 interface Service {
   readonly command?: readonly string[];
   readonly build?: string;
+  readonly volumes?: readonly unknown[];
   readonly profiles?: readonly string[];
 }
 
@@ -21,6 +22,7 @@ export const NODE_IMAGE = 'node:26.15.1-slim';
 /** A service of the shipped docker-compose.yml, with the defaults of its variables and the configured addresses. */
 export function shippedService(name: string, { links }: Config): Service {
   const values: Readonly<Record<string, string | undefined>> = {
+    RACKWATCH_FOLDER: '.',
     PROMETHEUS_URL: links.prometheus && withoutCredentials(links.prometheus.href),
     ALERTMANAGER_URL: links.alertmanager && withoutCredentials(links.alertmanager.href),
   };
@@ -55,11 +57,14 @@ export const runsRackwatch = (file: string): boolean => dirname(file) !== SERVIC
 
 export function renderCompose(input: ComposeInput): GeneratedFile {
   const { config, file, group } = input;
+  const grafana = shippedService('grafana', config);
+  // The written provisioning already has the data source with the login.
+  const grafanaVolumes = grafana.volumes?.filter((volume) => !String(volume).includes('datasources-login'));
   const services = {
     ...(runsRackwatch(file) && { rackwatch: rackwatchService(input) }),
     prometheus: { ...shippedService('prometheus', config), group_add: [String(group)] },
     alertmanager: { ...shippedService('alertmanager', config), group_add: [String(group)] },
-    grafana: shippedService('grafana', config),
+    grafana: { ...grafana, volumes: grafanaVolumes, group_add: [String(group)] },
   };
   const volumes = { prometheus: {}, alertmanager: {}, grafana: {} };
   return { path: 'compose.yaml', text: toYamlFile({ services, volumes }) };

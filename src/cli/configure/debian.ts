@@ -4,17 +4,18 @@ import { basename, dirname, join } from 'node:path';
 import * as z from 'zod';
 import { readJsonFile } from '../../config/configured-file.ts';
 import type { Config } from '../../config/schema.ts';
-import { prepareMetricsLogin } from '../create-logins.ts';
+import { preparePasswords } from '../create-logins.ts';
 import { type Host, isServiceConfig } from '../host.ts';
 import { sudo } from '../suggest-command.ts';
 import { renderAlertmanager } from './alertmanager.ts';
 import { readChecksums } from './checksums.ts';
 import { shippedService } from './compose.ts';
 import { firstFlags } from './first-flags.ts';
+import { planDebianLogins } from './plan-logins.ts';
 import { renderPrometheus } from './prometheus.ts';
 import { listReceivers } from './receivers.ts';
 import { renderRules } from './rules.ts';
-import { keepOldPassword, planScrapeAccess } from './scrape-access.ts';
+import { planScrapeAccess } from './scrape-access.ts';
 import { prepareSite, recordOutcomes } from './setup-record.ts';
 import { generatedNotice } from './shipped.ts';
 import { describeSite } from './site.ts';
@@ -38,17 +39,26 @@ const originSchema = z.object({ version: z.literal(1), config: z.string() });
 /** The file itself may be a link to its current version. */
 const identify = (configFile: string): string => join(realpathSync(dirname(configFile)), basename(configFile));
 
-/** Writes the configuration of Debian's Prometheus and Alertmanager to /etc. @param root `/`, except in tests */
-export function configureDebian(config: Config, root: string, configFile?: string) {
-  prepareMetricsLogin(config);
+/**
+ * Writes the configuration of Debian's Prometheus and Alertmanager to /etc.
+ * @param root `/`, except in tests
+ * @param isReloadPending leaves out the changes of the logins that the running programs could not follow
+ */
+export function configureDebian(config: Config, root: string, configFile?: string, isReloadPending = false) {
+  const passwords = preparePasswords(config);
   const { destination, files, notes } = planDebian(config, root, prepareSite(config, configFile));
   rejectForeignConfiguration(destination);
+  const logins = planDebianLogins(config, passwords, { root, destination, units: packages }, isReloadPending);
+  files.push(...logins.files.map(inPrometheusFolder));
   if (configFile)
     files.push({ path: ORIGIN_FILE, text: `${JSON.stringify({ version: 1, config: identify(configFile) })}\n` });
   const outcomes = writeFiles(files, destination);
   if (configFile) recordOutcomes(config, configFile, outcomes, true);
-  return { folder: destination.folder, outcomes, notes };
+  const { isHalfDone, notes: loginNotes } = logins;
+  return { folder: destination.folder, outcomes, notes: [...notes, ...loginNotes], loginNotes, isHalfDone };
 }
+
+const inPrometheusFolder = (file: GeneratedFile): GeneratedFile => ({ ...file, path: `prometheus/${file.path}` });
 
 export const isConfigured = (root: string): boolean => existsSync(join(root, 'etc', CHECKSUM_FILE));
 
@@ -65,7 +75,7 @@ export function isConfiguredFrom(configFile: string, host: Host): boolean {
 export const listMissingPackages = (root: string): readonly string[] =>
   Object.values(packages).filter((name) => !/^Status: .* installed$/m.test(readRecord(root, name)));
 
-/** Renders the files, and writes nothing. @throws if a package is missing or too old */
+/** Renders the files except for the logins, and writes nothing. @throws if a package is missing or too old */
 export function planDebian(config: Config, root: string, site = describeSite(config)) {
   const [missing] = listMissingPackages(root);
   if (missing)
@@ -87,10 +97,9 @@ export function planDebian(config: Config, root: string, site = describeSite(con
     ...[
       renderPrometheus('prometheus.yml', config, site, { rules, access }),
       ...access.files,
-      ...keepOldPassword(target.folder),
       ...rules,
       ...alertmanager.files,
-    ].map((file) => ({ ...file, path: `prometheus/${file.path}` })),
+    ].map(inPrometheusFolder),
     ...Object.entries(packages).map(([service, name]) => renderArguments(service, name, config, minorVersion)),
   ];
   const note = `Alertmanager 0.${minorVersion} cannot read all secrets from files. They are in prometheus/alertmanager.yml, which only root and the group prometheus can read.`;
@@ -145,11 +154,12 @@ function rejectForeignConfiguration(destination: Destination): void {
   }
 }
 
-/** The flags of the container, without the paths, for which Debian has its own defaults. */
+/** The flags of the container, without the paths for which Debian has its own defaults. */
 function renderArguments(service: string, name: string, config: Config, minorVersion: number): GeneratedFile {
   const { command = [] } = shippedService(service, config);
   const flags = command
     .filter((flag) => !/^--(config\.file|storage\.(tsdb\.)?path)=/.test(flag))
+    .map((flag) => flag.replace('--web.config.file=/etc/alertmanager/', '--web.config.file=/etc/prometheus/'))
     // Older versions of Alertmanager do not start with this flag.
     .filter((flag) => minorVersion >= 27 || !flag.includes('receiver-name-in-metrics'));
   return { path: `default/${name}`, text: `# ${generatedNotice}\nARGS="${flags.join(' ')}"\n` };

@@ -1,18 +1,20 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
-import { prepareMetricsLogin } from '../create-logins.ts';
+import { preparePasswords } from '../create-logins.ts';
 import { ownLabel, renderAdditions } from './additions.ts';
 import { renderAlertmanager } from './alertmanager.ts';
 import { renderCompose } from './compose.ts';
-import { isDashboard, renderGrafana } from './grafana.ts';
+import { isDashboard, renderGrafana, renderGrafanaAccess } from './grafana.ts';
+import { lacksGrafanaPasswords } from './login-obstacles.ts';
+import { planComposeLogins } from './plan-logins.ts';
 import { renderPrometheus } from './prometheus.ts';
 import { listReceivers } from './receivers.ts';
 import { renderRules } from './rules.ts';
-import { keepOldPassword, planScrapeAccess } from './scrape-access.ts';
+import { planScrapeAccess } from './scrape-access.ts';
 import { prepareSite, recordOutcomes } from './setup-record.ts';
 import { packageFolder } from './shipped.ts';
-import { chooseGroup, type Outcomes, writeFiles } from './written-files.ts';
+import { chooseGroup, writeFiles } from './written-files.ts';
 
 const CHECKSUM_FILE = '.checksums.json';
 
@@ -33,10 +35,10 @@ export function hasOwnLabel(folder: string): boolean {
 }
 
 /**
- * Writes `alerts/`, `dashboards/` and `compose.yaml` next to the configuration.
+ * Writes `alerts/`, `dashboards/`, `grafana/` and `compose.yaml` next to the configuration.
  * @param isShared whether Prometheus and Alertmanager also serve others
  */
-export function configureFolder(configFile: string, config: Config, isShared = false): Outcomes {
+export function configureFolder(configFile: string, config: Config, isShared = false) {
   const file = resolve(configFile);
   const folder = dirname(file);
   if (realpathSync(folder) === realpathSync(packageFolder))
@@ -46,23 +48,25 @@ export function configureFolder(configFile: string, config: Config, isShared = f
   const receivers = listReceivers(config.notify);
   const isGuest = isShared || hasOwnLabel(folder);
   const rules = renderRules(config, site, isGuest);
-  prepareMetricsLogin(config);
+  const destination = { folder, checksumFile: CHECKSUM_FILE, group, isAlwaysRemoved: isDashboard };
+  const passwords = preparePasswords(config);
+  const logins = planComposeLogins(config, passwords, destination, isGuest);
   const access = planScrapeAccess(config);
   const alertFiles = [
     ...PROMETHEUS_FILES.map((name) => renderPrometheus(name, config, site, { rules, isGuest, access })),
     ...access.files,
-    ...(isGuest ? [] : keepOldPassword(join(folder, 'alerts'))),
+    ...logins.files,
     ...rules,
     ...renderAlertmanager(receivers, site, { folder: ALERTMANAGER_FOLDER }).files,
     renderAdditions(receivers, site),
   ];
-  const location = { folder, checksumFile: CHECKSUM_FILE };
   const files = [
     ...alertFiles.map((alertFile) => ({ ...alertFile, path: `alerts/${alertFile.path}` })),
-    ...renderGrafana(config, site, location),
+    ...renderGrafana(config, site, destination),
+    ...renderGrafanaAccess(passwords, !lacksGrafanaPasswords(destination)),
     renderCompose({ file, config, site, group }),
   ];
-  const outcomes = writeFiles(files, { ...location, group, isAlwaysRemoved: isDashboard });
+  const outcomes = writeFiles(files, destination);
   recordOutcomes(config, file, outcomes);
-  return outcomes;
+  return { folder, outcomes, notes: isShared ? [] : logins.notes };
 }

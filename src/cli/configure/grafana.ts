@@ -3,7 +3,9 @@ import { parse } from 'yaml';
 import { isDashboardUsed } from '../../checks/framework/dashboard-sources.ts';
 import { tryReadText } from '../../config/configured-file.ts';
 import type { Config } from '../../config/schema.ts';
+import type { Passwords } from '../create-logins.ts';
 import { type ChecksumLocation, isUnedited, readChecksums } from './checksums.ts';
+import { DATA_SOURCE_FILE } from './login-obstacles.ts';
 import { type GridItem, openOverviewRows } from './overview-rows.ts';
 import { listShipped, readShipped, toYamlFile } from './shipped.ts';
 import type { Site } from './site.ts';
@@ -16,7 +18,7 @@ interface Dashboard {
   readonly templating: { readonly list: readonly { readonly name: string }[] };
 }
 
-/** The dashboards for the sources, pages and runbooks of this rackwatch, and the provisioning of a Grafana of their own. */
+/** The dashboards for the sources, pages and runbooks of this rackwatch, and their provider for a Grafana of their own. */
 export function renderGrafana(
   { sources }: Config,
   { url }: Site,
@@ -32,11 +34,21 @@ export function renderGrafana(
     const text = JSON.stringify(withAddress({ ...dashboard, panels }, url), keepLinksTo(isWanted), 2);
     dashboards.push({ path: editedPaths.get(dashboard.uid) ?? `dashboards/${name}`, text: `${text}\n` });
   }
-  const provisioning = ['dashboards/rackwatch.yml', 'datasources/prometheus.yml'].map((name) => {
-    const path = `dashboards/provisioning/${name}`;
-    return { path, text: toYamlFile(parse(readShipped(path))) };
-  });
-  return [...dashboards, ...provisioning];
+  const path = 'dashboards/provisioning/dashboards/rackwatch.yml';
+  return [...dashboards, { path, text: toYamlFile(parse(readShipped(path))) }];
+}
+
+/**
+ * The data source, and the passwords. They have a folder that only Grafana mounts, because one is that of people.
+ * @param hasMount whether Grafana finds that folder
+ */
+export function renderGrafanaAccess({ metrics, person }: Passwords, hasMount: boolean): readonly GeneratedFile[] {
+  const shipped = hasMount ? 'dashboards/provisioning/datasources-login/prometheus.yml' : DATA_SOURCE_FILE;
+  return [
+    { path: DATA_SOURCE_FILE, text: toYamlFile(parse(readShipped(shipped))) },
+    { path: 'grafana/admin.password', text: person, isSecret: true },
+    { path: 'grafana/metrics.password', text: metrics, isSecret: true },
+  ];
 }
 
 function withAddress(dashboard: Dashboard, url: string): Dashboard {

@@ -7,6 +7,7 @@ import { ADDITIONS_FILE, ADDITIONS_FOLDER } from './additions.ts';
 import { runsRackwatch } from './compose.ts';
 import { restartCommand } from './debian.ts';
 import { grafanaAdditions, listShippedUids } from './grafana.ts';
+import { programLogins } from './monitoring-logins.ts';
 import { listMounts } from './mounts.ts';
 import { guestJob, prometheusAdditions } from './prometheus.ts';
 import { readProxy, usesProxyLogin } from './proxy.ts';
@@ -66,11 +67,16 @@ const describeProxyLogin = ({ notify, proxy }: Config): readonly string[] =>
     ? ['! These entries contain the proxy login. Give your alertmanager.yml the mode 0640 before you add them.']
     : [];
 
-const listAccessCommands = (file: string, { files }: ScrapeAccess): readonly string[] =>
-  files.map(({ path }) => {
+function listAccessCommands(file: string, { files, keys }: ScrapeAccess): readonly string[] {
+  const paths = [
+    ...(keys.basic_auth ? [programLogins.prometheus.password_file] : []),
+    ...files.map(({ path }) => path),
+  ];
+  return paths.map((path) => {
     const source = shellWord(join(dirname(file), 'alerts', path));
     return `  ${sudo}install -D -m 640 -g prometheus ${source} ${RULES_FOLDER}/${basename(path)}`;
   });
+}
 
 /** The shortest way to metrics in a Prometheus that already runs. */
 export function describeJob(file: string, config: Config): readonly string[] {

@@ -3,7 +3,7 @@ import type { Config } from '../../config/schema.ts';
 import { stripBrackets } from '../../engine/brackets.ts';
 import { isLoopback, splitAddress } from '../listen-address.ts';
 
-/** The addresses of the generated setups. These programs have no login, so no link opens them to the network. */
+/** The addresses of the generated setups. These programs have no TLS, so no link opens them to the network. */
 export const addresses = { grafana: '127.0.0.1:3000', prometheus: '127.0.0.1:9090', alertmanager: '127.0.0.1:9093' };
 
 const programs = [
@@ -33,9 +33,7 @@ export function describeDeadLinks({ links, listen, notify }: Config, setup: stri
     const address = addresses[key];
     const link = links[key]?.origin;
     return link && !reaches(link, address)
-      ? [
-          `! links.${key}: ${name} has no login, so it only listens on ${address}. Links to ${link} need a reverse proxy.`,
-        ]
+      ? [`! links.${key}: ${name} only listens on ${address}. Links to ${link} need a reverse proxy.`]
       : [];
   });
   const own = links.rackwatch?.origin;

@@ -1,5 +1,6 @@
 import { parse } from 'yaml';
 import type { Config } from '../../config/schema.ts';
+import { programLogins } from './monitoring-logins.ts';
 import { openAccess, type ScrapeAccess } from './scrape-access.ts';
 import { readShipped, toYamlFile } from './shipped.ts';
 import type { Site } from './site.ts';
@@ -18,6 +19,7 @@ interface PrometheusConfig {
     readonly external_labels: Readonly<Record<string, string>>;
   };
   readonly rule_files: readonly string[];
+  readonly alerting: { readonly alertmanagers: readonly object[] };
   readonly scrape_configs: readonly Job[];
 }
 
@@ -61,6 +63,11 @@ function withAccess(job: Job, { keys }: ScrapeAccess): Job {
   };
 }
 
+const withOwnLogin = (job: Job) =>
+  job.job_name === 'prometheus' || job.job_name === 'alertmanager'
+    ? { ...job, basic_auth: programLogins[job.job_name] }
+    : job;
+
 /** Prometheus expands `$NAME` in replacements and external labels. */
 const escapeDollars = (text: string): string => text.replaceAll('$', () => '$$');
 
@@ -88,9 +95,16 @@ export function renderPrometheus(
       external_labels: { ...shipped.global.external_labels, cluster: escapeDollars(cluster) },
     },
     rule_files: rules.map(({ path }) => path),
+    alerting: {
+      ...shipped.alerting,
+      alertmanagers: shipped.alerting.alertmanagers.map((entry) => ({
+        ...entry,
+        basic_auth: programLogins.alertmanager,
+      })),
+    },
     scrape_configs: shipped.scrape_configs
       .flatMap((job) => forSources(job, sources))
-      .map((job) => withAccess(job, access))
+      .map((job) => withOwnLogin(withAccess(job, access)))
       .map((job) => (needsLabel(job) ? withClusterLabel(job, cluster) : job)),
   };
   return { path: name, text: toYamlFile(config) };

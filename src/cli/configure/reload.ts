@@ -1,5 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { readGeneratedLogin } from '../../config/monitoring-access.ts';
+import type { Config } from '../../config/schema.ts';
 import { describeError } from '../../engine/errors.ts';
 import type { AlertingProgram } from '../../model/watching/delivery.ts';
 import { version } from '../../version.ts';
@@ -17,14 +19,17 @@ const RELOAD_TIMEOUT_MS = 60_000;
 /** A unit that the operator has `stopped` stays so. */
 export type Reload = 'done' | 'stopped' | 'failed';
 
-export const restartProgram = (program: AlertingProgram, host: Host): Promise<boolean> =>
-  restartUnit(host, packages[program], () => host.get(`http://${addresses[program]}/-/ready`));
+const ask = (program: AlertingProgram, path: string, config: Config, host: Host): Promise<string> =>
+  host.get(`http://${addresses[program]}${path}`, readGeneratedLogin(config, program));
+
+export const restartProgram = (program: AlertingProgram, config: Config, host: Host): Promise<boolean> =>
+  restartUnit(host, packages[program], () => ask(program, '/-/ready', config, host));
 
 /** Makes Debian's Prometheus or Alertmanager run its files, and prints the result. */
-export function reloadProgram(program: AlertingProgram, host: Host): Promise<Reload> {
+export function reloadProgram(program: AlertingProgram, config: Config, host: Host): Promise<Reload> {
   const unit = packages[program];
   const readTime = async () => {
-    const metrics = await host.get(`http://${addresses[program]}/metrics`).catch(() => '');
+    const metrics = await ask(program, '/metrics', config, host).catch(() => '');
     return new RegExp(`^${program}_config_last_reload_success_timestamp_seconds (\\S+)`, 'm').exec(metrics)?.[1];
   };
   return reloadUnit(host, unit, async (needsRestart) => {
@@ -35,7 +40,7 @@ export function reloadProgram(program: AlertingProgram, host: Host): Promise<Rel
       print(`? ${unit} was asked to reload, but does not answer at ${addresses[program]}: ${logCommand(unit)}`);
       return true;
     }
-    if (needsRestart) return restartProgram(program, host);
+    if (needsRestart) return restartProgram(program, config, host);
     await hangUp(host, unit);
     await poll(RELOAD_TIMEOUT_MS, async () => ([before, undefined].includes(await readTime()) ? undefined : true));
     print(`✓ ${unit} has reloaded`);

@@ -1,5 +1,5 @@
 import { dirname, resolve } from 'node:path';
-import { loadHttpOptions } from '../../config/http-access.ts';
+import { loadLinkOptions, localOptions } from '../../config/monitoring-access.ts';
 import { LOCAL_PROMETHEUS } from '../../config/notify.ts';
 import { type Config, clusterLabelOf } from '../../config/schema.ts';
 import type { AlertmanagerLink } from '../../delivery/alertmanager.ts';
@@ -56,11 +56,13 @@ async function compare(file: string, config: Config, link: AlertmanagerLink | un
 }
 
 /** After a reload, Alertmanager keeps the old Watchdog for over a minute. It may also have that of a second Prometheus. */
-async function askPrometheus({ links }: Config, ofWatchdog: FileState, judge: Judge): Promise<FileState> {
+async function askPrometheus(config: Config, ofWatchdog: FileState, judge: Judge): Promise<FileState> {
+  const { links } = config;
   if (ofWatchdog === 'current' || ofWatchdog === 'foreign') return ofWatchdog;
-  let rules = links.prometheus && (await readLoadedRules({ url: links.prometheus, ...loadHttpOptions(links) }));
-  // The local address is a guess, so it gets no login.
-  if (!rules && ofWatchdog !== 'unknown') rules = await readLoadedRules({ url: LOCAL_PROMETHEUS });
+  let rules =
+    links.prometheus && (await readLoadedRules({ url: links.prometheus, ...loadLinkOptions(config, 'prometheus') }));
+  if (!rules && ofWatchdog !== 'unknown')
+    rules = await readLoadedRules({ url: LOCAL_PROMETHEUS, ...localOptions(config, 'prometheus') });
   if (!rules) return ofWatchdog;
   const watchdogs = rules.filter(({ labels, name }) => name === 'Watchdog' && labels?.['component'] === 'rackwatch');
   if (watchdogs.length === 0) return ofWatchdog;

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { tryReadText } from '../../config/configured-file.ts';
-import { findPassword, METRICS_USER, metricsPasswordFileOf } from '../../config/logins.ts';
+import { METRICS_USER } from '../../config/logins.ts';
 import type { Config } from '../../config/schema.ts';
 import { loadWebConfig } from '../../http/web-config.ts';
 import { localAddressOf, splitAddress } from '../listen-address.ts';
@@ -17,7 +17,7 @@ const CA_FILE = 'rackwatch-ca.crt';
 export interface ScrapeAccess {
   /** For a job and for a service discovery. */
   readonly keys: { readonly basic_auth?: object; readonly tls_config?: object };
-  /** The files that the keys name, relative to prometheus.yml. */
+  /** The CA that the keys name, relative to prometheus.yml. */
   readonly files: readonly GeneratedFile[];
   /** What the operator has to do. */
   readonly problems: readonly string[];
@@ -27,14 +27,11 @@ export const openAccess: ScrapeAccess = { keys: {}, files: [], problems: [] };
 
 /** @param folder where Prometheus finds the files @throws ConfigError */
 export function planScrapeAccess(config: Config, folder = LOGINS_FOLDER): ScrapeAccess {
-  const { file, listen, web_config_file: webConfig } = config;
+  const { listen, web_config_file: webConfig } = config;
   if (webConfig === undefined) return openAccess;
   const { tls, tlsConfig, users } = loadWebConfig(webConfig);
-  const password = users.has(METRICS_USER) ? findPassword(file && metricsPasswordFileOf(file)) : undefined;
   const trust = tls && chooseTrust(String(tls.cert), splitAddress(localAddressOf(listen)).host, String(tls.ca));
-  const files: GeneratedFile[] = [];
-  if (password) files.push({ path: join(LOGINS_FOLDER, METRICS_PASSWORD), text: password.reveal(), isSecret: true });
-  if (trust?.ca) files.push({ path: join(LOGINS_FOLDER, CA_FILE), text: trust.ca });
+  const files = trust?.ca ? [{ path: join(LOGINS_FOLDER, CA_FILE), text: trust.ca }] : [];
   const problems: string[] = [];
   if (trust && !trust.name)
     problems.push(
@@ -45,22 +42,29 @@ export function planScrapeAccess(config: Config, folder = LOGINS_FOLDER): Scrape
       `${webConfig} requires a client certificate: add cert_file and key_file to each tls_config of the jobs`,
     );
   const keys = {
-    ...(password && { basic_auth: { username: METRICS_USER, password_file: join(folder, METRICS_PASSWORD) } }),
+    ...(users.has(METRICS_USER) && {
+      basic_auth: { username: METRICS_USER, password_file: join(folder, METRICS_PASSWORD) },
+    }),
     ...(trust && { tls_config: { ca_file: trust.ca && join(folder, CA_FILE), server_name: trust.name } }),
   };
   return { keys, files, problems };
 }
 
-/** Up to 0.9, Prometheus had a copy of the password for people. */
-export const OLD_PASSWORD = 'secrets/rackwatch.password';
-
 /**
- * A running Prometheus reads that copy for each scrape until it reloads, so the run that replaces prometheus.yml keeps it.
+ * Up to 0.9, Prometheus had a copy of the password for people. It reads that copy for each scrape until it reloads, so
+ * the run that replaces prometheus.yml keeps it.
  * @param folder of prometheus.yml
  * @param isReloadPending keeps it even if an earlier run has replaced that file
  */
 export function keepOldPassword(folder: string, isReloadPending = false): readonly GeneratedFile[] {
-  const { text } = tryReadText(join(folder, OLD_PASSWORD));
-  const isNamed = tryReadText(join(folder, 'prometheus.yml')).text?.includes(OLD_PASSWORD);
-  return text !== undefined && (isNamed || isReloadPending) ? [{ path: OLD_PASSWORD, text, isSecret: true }] : [];
+  const named = /secrets\/rackwatch\.password(\.\d+)?/.exec(tryReadText(join(folder, 'prometheus.yml')).text ?? '');
+  const path = named?.[0] ?? (isReloadPending ? 'secrets/rackwatch.password' : undefined);
+  const text = path && tryReadText(join(folder, path)).text;
+  return path && text ? [{ path, text, isSecret: true }] : [];
 }
+
+export const describeOldPassword = (folder: string, kept: readonly GeneratedFile[]): readonly string[] =>
+  kept.map(
+    ({ path }) =>
+      `! ${join(folder, path)} has your password. Once Prometheus runs with the new prometheus.yml, run configure again, which deletes it.`,
+  );

@@ -1,4 +1,3 @@
-import { dirname, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
 import { listOpenPortProblems } from '../open-port.ts';
 import { print } from '../print.ts';
@@ -14,14 +13,14 @@ import { describeOutcomes, type Outcomes } from './written-files.ts';
 export const setups = ['compose', 'existing', 'debian'] as const;
 export type Setup = (typeof setups)[number];
 
-/** Writes the files of a setup, and prints the receivers and the changes. */
-export function writeSetup(setup: Setup, file: string, config: Config, root: string): Outcomes {
+/** Writes the files of a setup, and prints the receivers and the changes. @param isReloadPending see `configureDebian` */
+export function writeSetup(setup: Setup, file: string, config: Config, root: string, isReloadPending = false) {
   const isShared = setup === 'existing';
   const openPort = listOpenPortProblems(file, config);
-  const { folder, notes, outcomes } =
+  const { folder, isHalfDone, notes, outcomes } =
     setup === 'debian'
-      ? configureDebian(config, root, file)
-      : { folder: dirname(resolve(file)), notes: [], outcomes: configureFolder(file, config, isShared) };
+      ? configureDebian(config, root, file, isReloadPending)
+      : { ...configureFolder(file, config, isShared), isHalfDone: false };
   const receivers = listReceivers(config.notify);
   const proxy = readProxy(config.proxy);
   print(
@@ -35,7 +34,7 @@ export function writeSetup(setup: Setup, file: string, config: Config, root: str
     ...describeOutcomes(outcomes, folder),
     ...notes,
   );
-  return outcomes;
+  return { outcomes, isHalfDone };
 }
 
 export const hasConflict = (outcomes: Outcomes): boolean =>

@@ -220,7 +220,9 @@ export function describeOutcomes(outcomes: Outcomes, folder: string): readonly s
     [...outcomes].flatMap(([path, outcome]) => (wanted.includes(outcome) ? [path] : []));
   const changed = pathsWith('written', 'removed');
   const copies = pathsWith('copied');
-  const shortNames = changed.map((path) => path.replace(/((?:rules|templates|secrets|dashboards)\/).*/, '$1'));
+  const shortNames = changed.map((path) =>
+    path.replace(/((?:rules|templates|secrets|logins|dashboards|grafana)\/).*/, '$1'),
+  );
   return [
     changed.length > 0
       ? `Updated in ${folder}: ${[...new Set(shortNames)].join(', ')}`

@@ -1,4 +1,4 @@
-import { loadHttpOptions } from '../../config/http-access.ts';
+import { loadLinkOptions } from '../../config/monitoring-access.ts';
 import { wantsWeeklyReport } from '../../config/notify.ts';
 import type { Config } from '../../config/schema.ts';
 import { describeError } from '../../engine/errors.ts';
@@ -13,9 +13,10 @@ const TIMEOUT_MS = 5000;
 const REMEDY = 'Alertmanager 0.27 or newer with --enable-feature=receiver-name-in-metrics';
 
 /** Undefined if Alertmanager is not known or does not answer. */
-async function countsPerReceiver({ links }: Config): Promise<boolean | undefined> {
+async function countsPerReceiver(config: Config): Promise<boolean | undefined> {
+  const { links } = config;
   if (!links.alertmanager) return undefined;
-  const api = new JsonApi({ url: links.alertmanager, ...loadHttpOptions(links) });
+  const api = new JsonApi({ url: links.alertmanager, ...loadLinkOptions(config, 'alertmanager') });
   const metrics = await api.getText('/metrics', AbortSignal.timeout(TIMEOUT_MS)).finally(() => api.close());
   return /^alertmanager_notifications_total\{.*/m.exec(metrics)?.[0].includes('receiver_name=');
 }

@@ -1,4 +1,4 @@
-import { loadHttpOptions } from '../../config/http-access.ts';
+import { loadLinkOptions } from '../../config/monitoring-access.ts';
 import type { Config } from '../../config/schema.ts';
 import { JsonApi, readRange } from '../../protocols/prometheus/api.ts';
 
@@ -37,9 +37,10 @@ async function findOtherJobs(api: JsonApi, family: string, identity: string, now
 }
 
 /** Empty if no Prometheus is configured or it does not answer. */
-export async function findDuplicates({ links, sources }: Config, nowMs: number): Promise<readonly Duplicate[]> {
+export async function findDuplicates(config: Config, nowMs: number): Promise<readonly Duplicate[]> {
+  const { links, sources } = config;
   if (!links.prometheus) return [];
-  const api = new JsonApi({ url: links.prometheus, ...loadHttpOptions(links) });
+  const api = new JsonApi({ url: links.prometheus, ...loadLinkOptions(config, 'prometheus') });
   const searches = relayedFamilies
     .filter(({ source }) => sources[source])
     .map(async ({ family, identity, remedy, source }) => {

@@ -1,6 +1,6 @@
 import { parse } from 'yaml';
 import { RANK } from '../../checks/framework/recordings.ts';
-import { loadHttpOptions } from '../../config/http-access.ts';
+import { loadLinkOptions } from '../../config/monitoring-access.ts';
 import { type Config, clusterLabelOf } from '../../config/schema.ts';
 import type { AlertmanagerLink } from '../../delivery/alertmanager.ts';
 import { plainText } from '../../engine/plain-text.ts';
@@ -47,7 +47,9 @@ async function readOutageLabels(
   const ofCluster = (all: readonly Labels[]) => all.find((labels) => labels['cluster'] === cluster) ?? all[0] ?? {};
   const readAlert = async (name: string) => ofCluster((await link.find(name)).map(({ labels }) => labels));
   const expr = `max without (instance, replica, job, sources) (${RANK})`;
-  const targets = links.prometheus && (await readLabelSets({ url: links.prometheus, ...loadHttpOptions(links) }, expr));
+  const targets =
+    links.prometheus &&
+    (await readLabelSets({ url: links.prometheus, ...loadLinkOptions(config, 'prometheus') }, expr));
   const { outage, service = '' } = await readAlert('Outage');
   const shared: Record<string, string> = { cluster, ...(await readAlert('Watchdog')), ...ofCluster(targets || []) };
   if (service !== outage && service !== '') shared['service'] = service;

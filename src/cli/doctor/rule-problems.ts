@@ -1,5 +1,5 @@
 import { createLimits, delayKey } from '../../checks/framework/limits.ts';
-import { loadHttpOptions } from '../../config/http-access.ts';
+import { loadLinkOptions } from '../../config/monitoring-access.ts';
 import type { Config } from '../../config/schema.ts';
 import { clusterLabelOf } from '../../config/schema.ts';
 import { durationMsOf } from '../../engine/units.ts';
@@ -8,8 +8,10 @@ import { renderRuleFiles } from '../../rules/render.ts';
 import { ruleSettingsOf } from '../alerts/rule-settings.ts';
 
 /** Empty if no Prometheus is configured or it does not answer. */
-export const readLinkedRules = async ({ links }: Config): Promise<readonly LoadedRule[]> =>
-  (links.prometheus && (await readLoadedRules({ url: links.prometheus, ...loadHttpOptions(links) }))) ?? [];
+export async function readLinkedRules(config: Config): Promise<readonly LoadedRule[]> {
+  const url = config.links.prometheus;
+  return (url && (await readLoadedRules({ url, ...loadLinkOptions(config, 'prometheus') }))) ?? [];
+}
 
 /** A delay of `limits` that differs from the rule in Prometheus, in seconds. */
 export interface LimitDifference {

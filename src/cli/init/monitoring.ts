@@ -1,6 +1,7 @@
 import { dirname, join, resolve } from 'node:path';
 import { isMap, parseDocument } from 'yaml';
 import { loadConfig } from '../../config/load.ts';
+import { localOptions } from '../../config/monitoring-access.ts';
 import { LOCAL_ALERTMANAGER } from '../../config/notify.ts';
 import type { Config } from '../../config/schema.ts';
 import { describeError } from '../../engine/errors.ts';
@@ -96,9 +97,11 @@ function addLink(file: string): Config {
 /** @returns whether both programs run, and each receiver has accepted a test message */
 export async function startMonitoring(file: string, config: Config, host: Host): Promise<boolean> {
   const results: boolean[] = [];
-  for (const key of alertingPrograms) results.push(await restartProgram(key, host));
+  for (const key of alertingPrograms) results.push(await restartProgram(key, config, host));
   if (results.includes(false)) return false;
-  const alertmanager = new Alertmanager(new JsonApi({ url: LOCAL_ALERTMANAGER }));
+  const alertmanager = new Alertmanager(
+    new JsonApi({ url: LOCAL_ALERTMANAGER, ...localOptions(config, 'alertmanager') }),
+  );
   if (await testReceivers(listReceivers(config.notify), alertmanager, host).finally(() => alertmanager.close()))
     return true;
   print(

@@ -1,3 +1,4 @@
+import { OWN_USER, passwordFileOf } from '../../config/logins.ts';
 import type { Config } from '../../config/schema.ts';
 import { describeError } from '../../engine/errors.ts';
 import { describeWaysToStart } from '../configure/instructions.ts';
@@ -68,7 +69,10 @@ const attempt = (step: () => Promise<boolean>): Promise<boolean> =>
     return false;
   });
 
-function describeLater({ file, hasOwnAlerts, isSetUp }: Setup, monitoring: Monitoring | undefined): readonly string[] {
+function describeLater(
+  { config, file, hasOwnAlerts, isSetUp }: Setup,
+  monitoring: Monitoring | undefined,
+): readonly string[] {
   const obstacle = monitoring?.obstacle;
   if (isSetUp)
     return [
@@ -79,5 +83,11 @@ function describeLater({ file, hasOwnAlerts, isSetUp }: Setup, monitoring: Monit
     'Notifications need Prometheus and Alertmanager.',
     ...(obstacle ? [`! init did not set them up: ${obstacle}.`] : []),
     ...(hasOwnAlerts ? describeWaysToStart(file, monitoring?.commands) : []),
+    // Otherwise, the last lines of `init` have the login.
+    ...(hasOwnAlerts && config.web_config_file === undefined
+      ? [
+          `The programs that rackwatch sets up ask for the user ${OWN_USER} and the password in ${passwordFileOf(file)}.`,
+        ]
+      : []),
   ];
 }

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { loadHttpOptions } from '../../config/http-access.ts';
+import { loadLinkOptions } from '../../config/monitoring-access.ts';
 import { LOCAL_ALERTMANAGER } from '../../config/notify.ts';
 import type { Config } from '../../config/schema.ts';
 import { describeError } from '../../engine/errors.ts';
@@ -22,7 +22,10 @@ export interface ReportApi {
 /** Runs `use` if the routes of Alertmanager are fit for the report. @throws otherwise, or if a request fails */
 export async function withAlertmanager(config: Config, use?: (api: ReportApi) => Promise<void>): Promise<void> {
   const [{ links }, { cluster }, signal] = [config, describeSite(config), AbortSignal.timeout(TIMEOUT_MS)];
-  const api = new JsonApi({ url: links.alertmanager ?? LOCAL_ALERTMANAGER, ...loadHttpOptions(links) });
+  const api = new JsonApi({
+    url: links.alertmanager ?? LOCAL_ALERTMANAGER,
+    ...loadLinkOptions(config, 'alertmanager'),
+  });
   try {
     const status = await api.get('/api/v2/status', signal).catch((error) => {
       throw new Error(

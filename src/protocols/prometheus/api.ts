@@ -9,6 +9,8 @@ export interface ApiOptions extends Omit<HttpOptions, 'endpoint' | 'maxBodyBytes
   /** Base URL, which can include the path prefix of a reverse proxy: `https://example.net/prometheus`. */
   readonly url: WebUrl | string;
   readonly maxBodyBytes?: number;
+  /** Returns an Authorization header to try after a 401. A server that needs no login never sees it. */
+  readonly fallbackAuthorization?: () => string | undefined;
 }
 
 /** Enough for one day of state history of forty clusters, or for a thousand alerts. */
@@ -17,13 +19,17 @@ const MAX_BODY_BYTES = 8 * 1024 * 1024;
 /** Client of the HTTP API of Prometheus or Alertmanager. */
 export class JsonApi {
   readonly #http: HttpClient;
+  readonly #httpOptions: HttpOptions;
+  readonly #fallbackAuthorization: ApiOptions['fallbackAuthorization'];
   readonly #url: WebUrl;
   readonly #prefix: string;
 
-  constructor({ url, maxBodyBytes = MAX_BODY_BYTES, ...options }: ApiOptions) {
+  constructor({ url, maxBodyBytes = MAX_BODY_BYTES, fallbackAuthorization, ...options }: ApiOptions) {
     this.#url = typeof url === 'string' ? new WebUrl(url) : url;
     this.#prefix = this.#url.path.replace(/\/+$/, '');
-    this.#http = new HttpClient({ ...options, endpoint: this.#url.origin, maxBodyBytes });
+    this.#httpOptions = { ...options, endpoint: this.#url.origin, maxBodyBytes };
+    this.#http = new HttpClient(this.#httpOptions);
+    this.#fallbackAuthorization = fallbackAuthorization;
   }
 
   /** @throws SourceError unless the response has status 200 */
@@ -39,7 +45,7 @@ export class JsonApi {
 
   async #request({ path, ...options }: HttpRequest): Promise<string> {
     const request = { ...options, url: this.#url, path: this.#prefix + path };
-    const { body, credentials, headers, status } = await this.#http.request(request);
+    const { body, credentials, headers, status } = await this.#send(request);
     const [resource] = request.path.split('?');
     if (status === 401)
       throw new SourceError('auth', `${this.#http.endpoint}${resource}: ${explainUnauthorized(credentials)}`);
@@ -51,6 +57,16 @@ export class JsonApi {
       throw new SourceError(code, `${this.#http.endpoint} returns ${status} for ${resource}${reason}`);
     }
     return body.toString('utf8');
+  }
+
+  /** If the fallback is refused too, the first response describes the configured login. */
+  async #send(request: HttpRequest) {
+    const first = await this.#http.request(request);
+    const fallback = first.status === 401 && this.#fallbackAuthorization?.();
+    if (!fallback) return first;
+    const http = new HttpClient({ ...this.#httpOptions, authorization: () => fallback });
+    const second = await http.request(request).finally(() => http.close());
+    return second.status === 401 ? first : second;
   }
 
   /** @throws SourceError unless the response has status 200 and contains JSON */

@@ -15,6 +15,7 @@ import {
 /** A time range in seconds. */
 export interface View {
   readonly url: string;
+  readonly headers?: Readonly<Record<string, string>>;
   readonly end: number;
   readonly range: number;
 }
@@ -46,12 +47,12 @@ const POINTS = 360;
 const preferredValues: Values = { pool: 'lxd-hdd', project: 'infra', name: 'mail', member: 'orilla' };
 
 /** Rejects for an error, a warning or an info of Prometheus. */
-async function ask<T>(url: string, path: string, parameters: Values): Promise<T> {
+async function ask<T>({ headers = {}, url }: View, path: string, parameters: Values): Promise<T> {
   const body = new URLSearchParams(parameters);
   const address = `${url}/api/v1/${path}`;
   const response = await (path.startsWith('label/')
-    ? fetch(`${address}?${body}`)
-    : fetch(address, { method: 'POST', body }));
+    ? fetch(`${address}?${body}`, { headers })
+    : fetch(address, { method: 'POST', headers, body }));
   const answer = (await response.json()) as { error?: string; warnings?: string[]; infos?: string[]; data: T };
   const problems = [answer.error ?? [], answer.warnings ?? [], answer.infos ?? []].flat();
   if (problems.length > 0) throw new Error(`${problems.join('; ')}: ${JSON.stringify(parameters)}`);
@@ -59,9 +60,10 @@ async function ask<T>(url: string, path: string, parameters: Values): Promise<T>
 }
 
 /** @param step in seconds; undefined for an instant query */
-export async function runQuery({ end, range, url }: View, query: string, step?: number) {
+export async function runQuery(view: View, query: string, step?: number) {
+  const { end, range } = view;
   const times = step ? { start: `${end - range}`, end: `${end}`, step: `${step}` } : { time: `${end}` };
-  const { result, stats } = await ask<QueryData>(url, step ? 'query_range' : 'query', {
+  const { result, stats } = await ask<QueryData>(view, step ? 'query_range' : 'query', {
     query,
     stats: 'true',
     ...times,
@@ -78,7 +80,7 @@ async function optionsOf(view: View, { definition = '', regex = '' }: BuiltVaria
   if (expression === undefined) {
     const { label, series } = readLabelValues(definition);
     const times = { start: `${view.end - view.range}`, end: `${view.end}` };
-    return ask<string[]>(view.url, `label/${label}/values`, { 'match[]': substitute(series, values), ...times });
+    return ask<string[]>(view, `label/${label}/values`, { 'match[]': substitute(series, values), ...times });
   }
   const { series } = await runQuery(view, substitute(expression, values));
   const texts = series.flatMap(({ metric }) => Object.entries(metric).map(([name, value]) => `${name}="${value}"`));

@@ -21,3 +21,23 @@ test.each([
     message: expect.stringContaining(message),
   });
 });
+
+test.each([
+  [undefined, [undefined], 'ok'],
+  ['Basic generated', [undefined, 'Basic generated'], 'ok'],
+  ['Basic other', [undefined, 'Basic generated'], expect.stringContaining('it requires a user and a password')],
+])('a server that expects %s only gets the fallback login after a 401', async (expected, sent, result) => {
+  const logins: unknown[] = [];
+  const server = createServer(({ headers: { authorization } }, response) => {
+    logins.push(authorization);
+    response.writeHead(authorization === expected ? 200 : 401).end('ok');
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const api = new JsonApi({ url, fallbackAuthorization: () => 'Basic generated' });
+  onTestFinished(async () => {
+    await api.close();
+    server.close();
+  });
+  expect([await api.getText('/', generousTimeout()).catch(String), logins]).toEqual([result, sent]);
+});

@@ -7,6 +7,7 @@ import { allReceivers, createFolder, receiversOf } from '../../cli/configure/fol
 import { openSink, post } from '../../cli/configure/installation.ts';
 import { testConfiguredFiles } from '../../cli/configure/with-alertmanager.ts';
 import { testLogins } from '../../cli/configure/with-logins.ts';
+import { testMonitoringLogins } from '../../cli/configure/with-monitoring-logins.ts';
 import { testProxy } from '../../cli/configure/with-proxy.ts';
 import { testStockFiles } from '../../cli/configure/with-stock-files.ts';
 import { runCommand } from '../../cli/run-command.ts';
@@ -66,6 +67,7 @@ describeLab([lab, 'tinyproxy'], () => testProxy(lab));
 describeLab(lab, () => {
   testConfiguredFiles(lab);
   testLogins(lab);
+  testMonitoringLogins(lab);
   testStockFiles(lab);
   testDelivery(lab);
 

@@ -22,8 +22,9 @@ function readsRemoved(expr: string): boolean {
 }
 
 /** The queries of graphs that have a current value, except those that an upgrade may end. */
-export async function listFilledGraphs(dashboards: readonly BuiltDashboard[]): Promise<readonly string[]> {
-  const view = { url: 'http://127.0.0.1:9090', end: Math.floor(Date.now() / 1000), range: 60 };
+export async function listFilledGraphs(dashboards: readonly BuiltDashboard[], login = ''): Promise<readonly string[]> {
+  const headers = { authorization: `Basic ${btoa(login)}` };
+  const view = { url: 'http://127.0.0.1:9090', headers, end: Math.floor(Date.now() / 1000), range: 60 };
   const filled: string[] = [];
   for (const dashboard of dashboards) {
     // The variables of a source that isn't configured have no values.

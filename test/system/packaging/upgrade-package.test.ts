@@ -18,6 +18,7 @@ import { readArchive, readHistory } from './stored-state.ts';
 const [INSTALL = '', CONFIGURE = ''] = block('sh', /^sudo apt install \.\/rackwatch_0\.10/).split('\n');
 
 const ALERTMANAGER_FILE = '/etc/prometheus/alertmanager.yml';
+const PROMETHEUS_FILE = '/etc/prometheus/prometheus.yml';
 const STATE_FOLDER = '/var/lib/rackwatch';
 const DEAD_MEMBER = 'langara';
 const [ACCEPTED, ACCEPTED_UNTIL_END, PLANNED] = ['home/photos', 'games/factorio', 'chat/matrix'];
@@ -143,6 +144,9 @@ const expectApplied = (site: Site, isApplied: boolean) =>
     expect(checks.includes('ConfigurationNotApplied')).toBe(!isApplied);
   }, POLL_MS);
 
+const askWithoutLogin = () =>
+  Promise.all([9090, 9093].map(async (port) => (await fetch(`http://127.0.0.1:${port}/metrics`)).status));
+
 const readMutes = async (site: Site) => ({
   acceptedUntilEnd: await findFault(site, ACCEPTED_UNTIL_END),
   plannedWork: (await site.readVerdict()).plannedWork?.map(({ name, untilMs }) => ({ name, untilMs })),
@@ -169,11 +173,17 @@ describeLab(['monitoring host', 'debian package'], () => {
     await step(site, install, 'web/wiki');
     expect(await site.inside('find /usr/share/rackwatch/dist -type l -o -name previous-chunks')).toBe('');
     await expectApplied(site, false);
-    await step(site, CONFIGURE, 'infra/vault');
+    // An edited prometheus.yml cannot send the logins, so they wait until the operator has taken over the new one.
+    editFile(site.hostPath(PROMETHEUS_FILE), (text) => `${text}# edited\n`);
+    await step(site, `${CONFIGURE} || test -e ${PROMETHEUS_FILE}.new`, 'home/media');
+    expect(await askWithoutLogin()).toEqual([200, 200]);
+    await step(site, `mv ${PROMETHEUS_FILE}.new ${PROMETHEUS_FILE}\n${CONFIGURE}`, 'infra/vault');
     await expectApplied(site, true);
+    expect(await askWithoutLogin()).toEqual([401, 401]);
+    const password = readFileSync(site.hostPath('/etc/rackwatch/secrets/metrics.password'), 'utf8').trim();
 
     await eventually(async () => {
-      const graphs = await listFilledGraphs(dashboards);
+      const graphs = await listFilledGraphs(dashboards, `rackwatch-metrics:${password}`);
       expect(oldGraphs.filter((graph) => !graphs.includes(graph))).toEqual([]);
     }, POLL_MS);
     expect(await readMutes(site)).toEqual(mutes);

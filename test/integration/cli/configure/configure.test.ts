@@ -33,8 +33,12 @@ test('no written file has a placeholder, and only the files of secrets have a se
   const files = listFiles(folder);
   expect(files.filter((path) => /(git|grafana|mail|deadmansswitch)\.example\.net|rack1/.test(read(path)))).toEqual([]);
   const withSecret = files.filter((path) => read(path).includes(SECRET));
-  expect(withSecret).toEqual(files.filter((path) => path.includes('secrets/')));
-  for (const path of withSecret) expect(statSync(join(folder, path)).mode & 0o007, path).toBe(0);
+  const ofLogins = files.filter((path) => /\.password$|logins\//.test(path));
+  expect(withSecret).toEqual(files.filter((path) => path.includes('secrets/') && !ofLogins.includes(path)));
+  const passwords = ['web', 'metrics', 'alerts'].map((name) => read(`secrets/${name}.password`).trim());
+  const hasPassword = (text: string) => passwords.some((password) => text.includes(password));
+  expect([stdout, ...files.filter((path) => !ofLogins.includes(path)).map(read)].filter(hasPassword)).toEqual([]);
+  for (const path of [...withSecret, ...ofLogins]) expect(statSync(join(folder, path)).mode & 0o007, path).toBe(0);
 });
 
 test.each([
@@ -292,7 +296,10 @@ describe('the packages of Debian', () => {
     const root = createDebianRoot(version);
     const { notes } = configureDebian(config(), root);
     const file = join(root, 'etc/prometheus/alertmanager.yml');
-    expect([readFileSync(file, 'utf8').includes(SECRET), notes.length > 0]).toEqual([isInline, isInline]);
+    expect([
+      readFileSync(file, 'utf8').includes(SECRET),
+      notes.some((note) => note.includes('secrets from files')),
+    ]).toEqual([isInline, isInline]);
     expect(statSync(file).mode & 0o777).toBe(isInline ? 0o640 : 0o644);
     expect(readFileSync(join(root, 'etc/default/prometheus'), 'utf8')).toMatch(/^ARGS=".*for-grace-period=1m.*"$/m);
   });
@@ -335,7 +342,7 @@ describe('the packages of Debian', () => {
 
   test('must be installed, and new enough', () => {
     expect(() => configureDebian(config(), createDebianRoot('0.23.0-4'))).toThrow('0.23 is older than 0.25');
-    expect(() => configureDebian(config(), '/nowhere')).toThrow(/not installed: (sudo )?apt install/);
+    expect(() => configureDebian(config(), '/nowhere')).toThrow(/not installed: .*--for debian/);
   });
 });
 

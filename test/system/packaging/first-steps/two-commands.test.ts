@@ -21,6 +21,7 @@ const TITLE = 'Test message from rackwatch [rehearsal]';
 const APPLY = block('sh', /^sudo rackwatch configure\n$/).trim();
 const DOCTOR = 'sudo rackwatch doctor || true';
 const OUTDATED = 'Alertmanager and Prometheus run another configuration';
+const AMTOOL = 'sudo amtool --http.config.file=/etc/prometheus/logins/alertmanager-client.yml';
 const START = 'sudo rackwatch init --yes --start || echo "exit $?"';
 
 const createToken = async () =>
@@ -85,9 +86,14 @@ describeLab(['lxd', 'monitoring host', 'debian package'], () => {
       const sockets = (await host.run('ss -Hltun')).match(/\S+:(909\d|9100)\b/g);
       expect(sockets?.toSorted()).toEqual(['127.0.0.1:9090', '127.0.0.1:9093']);
       await host.run('test -s /etc/ssl/certs/ca-certificates.crt');
+      for (const port of [9090, 9093]) {
+        const ask = (options: string) =>
+          host.run(`curl -so /dev/null -w '%{http_code}' ${options} 127.0.0.1:${port}/metrics`);
+        expect([await ask(''), await ask(`-u ${readLogin(screen)}`)]).toEqual(['401', '200']);
+      }
       // On Debian 13, incus.test.ts follows a real alert.
       if (release === 13) return;
-      await until(async () => (await host.run('curl -s 127.0.0.1:9093/api/v2/alerts')).includes('"Watchdog"'), {
+      await until(async () => (await host.run(`${AMTOOL} alert`)).includes('Watchdog'), {
         what: 'the rules reach Alertmanager',
         timeoutMs: 180_000,
       });
@@ -120,7 +126,7 @@ describeLab(['lxd', 'monitoring host', 'debian package'], () => {
         expect.not.stringContaining('another configuration'),
       ]);
       await untilStatus(true);
-      await host.run('amtool alert add Trial test_receiver=ntfy --alertmanager.url=http://127.0.0.1:9093');
+      await host.run(`${AMTOOL} alert add Trial test_receiver=ntfy --alertmanager.url=http://127.0.0.1:9093`);
       await until(async () => (await host.readTopic(`${TOPIC}-new`)).length > 0, {
         what: 'a message in the new topic',
       });

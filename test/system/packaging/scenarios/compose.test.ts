@@ -4,6 +4,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { type Copies, copyShipped } from '../../../alerts/copies.ts';
 import { type LabelSet, readShipped } from '../../../alerts/shipped.ts';
+import { createFolder } from '../../../cli/configure/folder.ts';
+import { runCommand } from '../../../cli/run-command.ts';
 import { describeLab, until } from '../../../support/labs/lab.ts';
 import { slowdown } from '../../../support/labs/slowdown.ts';
 import { expectPagesWithFiles } from '../../../support/page-files.ts';
@@ -71,7 +73,9 @@ describeLab('newest compose', () => {
   });
 
   test.each(['demo', 'cluster', 'ha'])('Compose accepts the profile %s, and all folders exist', async (profile) => {
-    const folders = Object.values(await compose(profile, { RACKWATCH_FOLDER: alerts }))
+    const { file, folder } = createFolder({});
+    await runCommand('configure', '--config', file);
+    const folders = Object.values(await compose(profile, { RACKWATCH_FOLDER: folder }))
       .flatMap(({ volumes = [] }) => volumes)
       .filter(({ type }) => type === 'bind');
     expect(folders.length).toBeGreaterThan(3);

@@ -1,0 +1,2 @@
+# The login of amtool in the health check of docker-compose.yml: `basic_auth: { username: USER, password: PASSWORD }`.
+{}

@@ -1,0 +1,2 @@
+# The login of promtool in the health check of docker-compose.yml: `basic_auth: { username: USER, password: PASSWORD }`.
+{}
