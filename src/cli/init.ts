@@ -15,7 +15,7 @@ import { findNewBmcs } from './init/ask-bmcs.ts';
 import { offerBridgeDns } from './init/ask-bridge-dns.ts';
 import { askForCephKey } from './init/ask-ceph-key.ts';
 import { offerInternetProbes, parseInternetUrls } from './init/ask-internet.ts';
-import { askForReceivers, offerWeeklyReport } from './init/ask-notify.ts';
+import { askForNotifications, offerWeeklyReport } from './init/ask-notify.ts';
 import { offerProxy } from './init/ask-proxy.ts';
 import { offerRouters, parseRouters } from './init/ask-routers.ts';
 import { askForSites, trySites } from './init/ask-sites.ts';
@@ -25,20 +25,12 @@ import { sourcesIn } from './init/configured-sources.ts';
 import { discover, offerOvnKeys, preferAuthority, type Search, withoutLayers } from './init/discover.ts';
 import { expandAddressRange } from './init/discover-bmc.ts';
 import { discoverVswitches } from './init/discover-vswitches.ts';
-import {
-  checkWritable,
-  copyKeys,
-  createSecretsFolder,
-  prepareStateFile,
-  saveConfig,
-  saveSecret,
-} from './init/files.ts';
+import { checkWritable, copyKeys, createSecretsFolder, prepareStateFile, saveConfig } from './init/files.ts';
 import { KeySetup } from './init/keys/index.ts';
 import { describeOpenListeners } from './init/listeners.ts';
-import { addLogin, describeLogin, offerLogin } from './init/login.ts';
+import { describeLogin } from './init/login.ts';
 import { type Lookups, systemLookups } from './init/lookups.ts';
 import { mergeConfig } from './init/merge.ts';
-import { askForOwnAddress, useAddress } from './init/own-address.ts';
 import { mentionPendingKeys } from './init/pending-key.ts';
 import { acceptDefaults, askUser, type Prompt } from './init/prompt.ts';
 import { type Discovery, renderConfig, type Settings } from './init/render.ts';
@@ -165,22 +157,6 @@ async function offerNewLayers(
 ): Promise<Discovery> {
   const discovery = old.ovn ? found : await offerOvnKeys(found, prompt, folder, given.copiesOvnKey);
   return old.frr ? discovery : { ...discovery, newRouters: await offerRouters(discovery, prompt, keys, given.routers) };
-}
-
-async function askForNotifications(
-  prompt: Prompt,
-  lookups: Lookups,
-  file: string,
-  old: Config | undefined,
-  listen: string | undefined,
-): Promise<Settings> {
-  const ofOption = listen ? { ...useAddress(listen, lookups, old), ...addLogin(file, old?.web_config_file) } : {};
-  if (old?.notify.length) return ofOption;
-  const notify = await askForReceivers(prompt, (name, value) => saveSecret(dirname(resolve(file)), name, value));
-  if (notify.length === 0) return ofOption;
-  if (listen || old?.links.rackwatch !== undefined) return { ...ofOption, notify };
-  const address = await askForOwnAddress(prompt, lookups, old);
-  return { ...address, ...(address.listen && (await offerLogin(prompt, file, old?.web_config_file))), notify };
 }
 
 const offerProbes = (prompt: Prompt): Promise<boolean> =>

@@ -1,7 +1,14 @@
+import { dirname, resolve } from 'node:path';
 import { describeIssue, suggest } from '../../config/messages.ts';
 import { notifyEntry, type ReceiverKind, receiverKinds } from '../../config/notify.ts';
+import type { Config } from '../../config/schema.ts';
 import { isWebUrl } from '../configure/integrations.ts';
+import { saveSecret } from './files.ts';
+import { addLogin, offerLogin } from './login.ts';
+import type { Lookups } from './lookups.ts';
+import { askForOwnAddress, useAddress } from './own-address.ts';
 import type { Prompt } from './prompt.ts';
+import type { Settings } from './render.ts';
 
 type Answers = Readonly<Record<string, unknown>>;
 
@@ -40,8 +47,25 @@ const questions: Readonly<Record<ReceiverKind, (prompt: Prompt) => Promise<Answe
   heartbeat: askUrl('  URL to request every minute'),
 };
 
+/** Asks for the receivers, and for the address in their links. @param listen the value of `--listen` */
+export async function askForNotifications(
+  prompt: Prompt,
+  lookups: Lookups,
+  file: string,
+  old: Config | undefined,
+  listen: string | undefined,
+): Promise<Settings> {
+  const ofOption = listen ? { ...useAddress(listen, lookups, old), ...addLogin(file, old?.web_config_file) } : {};
+  if (old?.notify.length) return ofOption;
+  const notify = await askForReceivers(prompt, (name, value) => saveSecret(dirname(resolve(file)), name, value));
+  if (notify.length === 0) return ofOption;
+  if (listen || old?.links.rackwatch !== undefined) return { ...ofOption, notify };
+  const address = await askForOwnAddress(prompt, lookups, old);
+  return { ...address, ...(address.listen && (await offerLogin(prompt, file, old?.web_config_file))), notify };
+}
+
 /** Asks for receivers until the answer is empty. @returns the entries of `notify:` */
-export async function askForReceivers(prompt: Prompt, saveSecret: SaveSecret): Promise<readonly object[]> {
+async function askForReceivers(prompt: Prompt, save: SaveSecret): Promise<readonly object[]> {
   const entries: object[] = [];
   for (;;) {
     const question =
@@ -53,11 +77,11 @@ export async function askForReceivers(prompt: Prompt, saveSecret: SaveSecret): P
     const kind = receiverKinds.find((known) => known === answer);
     // The answer is not repeated, because it may be a URL that was pasted too early.
     if (!kind) process.stdout.write(`  That is not one of the choices${suggest(answer, receiverKinds) || '.'}\n`);
-    else entries.push(...(await askForReceiver(kind, prompt, saveSecret)));
+    else entries.push(...(await askForReceiver(kind, prompt, save)));
   }
 }
 
-async function askForReceiver(kind: ReceiverKind, prompt: Prompt, saveSecret: SaveSecret): Promise<readonly object[]> {
+async function askForReceiver(kind: ReceiverKind, prompt: Prompt, save: SaveSecret): Promise<readonly object[]> {
   const answers = await questions[kind](prompt);
   const problem = findProblem(kind, answers);
   if (problem !== undefined) {
@@ -65,7 +89,7 @@ async function askForReceiver(kind: ReceiverKind, prompt: Prompt, saveSecret: Sa
     return [];
   }
   const keys = Object.entries(answers).map(([key, value]) =>
-    key.endsWith('_file') ? [key, saveSecret(`${kind}.${key.replace(/_file$/, '')}`, String(value))] : [key, value],
+    key.endsWith('_file') ? [key, save(`${kind}.${key.replace(/_file$/, '')}`, String(value))] : [key, value],
   );
   return [{ [kind]: Object.fromEntries(keys) }];
 }
