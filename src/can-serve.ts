@@ -4,7 +4,7 @@ import { findRefusal } from './cli/dry-start.ts';
 
 /**
  * `can-serve.js [OPTION …]`: exits with 1 if `serve` would refuse to start with these options. The Debian package runs
- * it inside the unit of the running service, and reads the reason from the file `refusal` in its runtime directory.
+ * it with the settings of the running service, and reads the reason from the file `refusal` in their runtime directory.
  */
 const folder = process.env['RUNTIME_DIRECTORY'];
 const refusal = await findRefusal(process.argv.slice(2));

@@ -1,5 +1,6 @@
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { createIdentity } from '../../../src/self-signed.ts';
 import { oneSource } from '../../cli/program.ts';
 import { block } from '../../docs/recipes.ts';
 import { secretPaths } from '../../packaging/checkout.ts';
@@ -99,15 +100,18 @@ describeLab('debian package', () => {
     const pid = await readPid();
     onTestFinished(async () => {
       writeFileSync(hostPath('/etc/rackwatch/rackwatch.yaml'), oneSource);
-      await inside(`rm -rf ${dropIns} /etc/rackwatch/ceph.password; echo ARGS= >/etc/default/rackwatch
+      await inside(`rm -rf ${dropIns} /etc/rackwatch/lxd.*; echo ARGS= >/etc/default/rackwatch
         systemctl daemon-reload; systemctl restart rackwatch`);
     });
-    const withLogin = oneSource.replace('] }', '], user: me, password_file: ceph.password }');
-    writeFileSync(hostPath('/etc/rackwatch/rackwatch.yaml'), withLogin);
-    await inside('echo secret >/etc/rackwatch/ceph.password; chmod 600 /etc/rackwatch/ceph.password');
-    await expect(install()).rejects.toThrow(/old one keeps running:\n.*ceph.password.*dpkg --configure -a/s);
-    await inside('chmod 640 /etc/rackwatch/ceph.password; echo \'ARGS="--listen :9950"\' >/etc/default/rackwatch');
+    const { certificate, key } = await createIdentity({ commonName: 'rackwatch', usage: 'client' });
+    writeFileSync(hostPath('/etc/rackwatch/lxd.crt'), certificate);
+    writeFileSync(hostPath('/etc/rackwatch/lxd.key'), key, { mode: 0o600 });
+    const lxd = { endpoints: ['https://127.0.0.1:1'], certificate: 'lxd.crt', key_file: 'lxd.key' };
+    writeFileSync(hostPath('/etc/rackwatch/rackwatch.yaml'), JSON.stringify({ sources: { lxd } }));
+    await expect(install()).rejects.toThrow(/old one keeps running:\n.*lxd.key.*dpkg --configure -a/s);
+    await inside('chmod 640 /etc/rackwatch/lxd.key; echo \'ARGS="--listen :9950"\' >/etc/default/rackwatch');
     await expect(configure()).rejects.toThrow('--listen: other hosts can reach :9950');
+    await inside('test -s /run/rackwatch/address');
     expect([await readPid(), await inside('ls /run/systemd/system')]).toEqual([
       pid,
       expect.not.stringContaining('rackwatch'),
@@ -117,19 +121,24 @@ describeLab('debian package', () => {
     await inside('systemctl stop rackwatch');
     await configure();
 
-    // Only this unit can read the password, and it ignores ARGS.
-    await inside(`mv /etc/rackwatch/ceph.password /root; mkdir ${dropIns}`);
+    // Only this unit can read the key, and it ignores ARGS.
+    await inside(`mv /etc/rackwatch/lxd.key /root; mkdir ${dropIns}`);
     const start =
       'ExecStart=\nExecStart=/usr/bin/rackwatch serve \\\n  --config /etc/rackwatch/rackwatch.yaml --listen 127.0.0.1:9951';
-    writeFileSync(
-      hostPath(`${dropIns}/own.conf`),
-      `[Service]\nLoadCredential=ceph.password:/root/ceph.password\n${start}\n`,
-    );
-    await inside('systemctl daemon-reload; systemctl restart rackwatch');
+    writeFileSync(hostPath(`${dropIns}/own.conf`), `[Service]\nLoadCredential=lxd.key:/root/lxd.key\n${start}\n`);
+    // Credentials need shared mounts, which systemd only sets up outside of containers.
+    await inside('mount --make-rshared /; systemctl daemon-reload; systemctl restart rackwatch');
     await until(() => inside('curl -fsS http://127.0.0.1:9951/-/healthy'), { what: 'the changed unit answers' });
     const changedPid = await readPid();
     await install();
     expect(await readPid()).not.toBe(changedPid);
+    // The path of a credential can also be absolute.
+    const key_file = '/run/credentials/rackwatch.service/lxd.key';
+    writeFileSync(
+      hostPath('/etc/rackwatch/rackwatch.yaml'),
+      JSON.stringify({ sources: { lxd: { ...lxd, key_file } } }),
+    );
+    await inside('dpkg-reconfigure rackwatch');
   });
 
   test('the weekly timer of the manual reboots what needs it, and continues after a stop', async () => {
