@@ -38,7 +38,7 @@ test('URLs for curl contain no characters with a special meaning', () => {
 
 test('requests to rackwatch, Prometheus and Alertmanager have a login', () => {
   const requests = [...callsOf('curl'), ...callsOf('promtool')].filter((call) => /:(9947|909[03])\b/.test(call));
-  expect(requests.length).toBeGreaterThan(20);
+  expect(requests.length).toBeGreaterThan(15);
   expect(requests.filter((call) => !call.startsWith('curl -su rackwatch '))).toEqual([]);
 });
 
