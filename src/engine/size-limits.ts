@@ -5,7 +5,7 @@ import { SourceError } from './errors.ts';
  * docs/limitations.md lists all limits.
  */
 
-/** The default of `max_series`. The list of 5,000 instances has about 75,000 series. */
+/** The default of `max_series`. A Ceph cluster of 1,000 OSDs has about 120,000 series, and 5,000 instances have 65,000. */
 export const DEFAULT_MAX_SERIES = 400_000;
 
 /** For lists and tables of monitored systems. The longest real ones have a row for each snapshot or port. */

@@ -1,4 +1,5 @@
 import type { Config } from '../../config/schema.ts';
+import { DEFAULT_MAX_SERIES } from '../../engine/size-limits.ts';
 import type { SourceSettings } from '../../engine/source.ts';
 import type { TargetView } from '../../engine/target.ts';
 import { isUsedFamily } from '../../telemetry/used-families.ts';
@@ -21,7 +22,7 @@ interface SourceSeries {
   /** Number of series of the largest target. `max_series` applies to this number. */
   readonly most_of_one_target: number;
   /** Configured limit; null if there is none. */
-  readonly max_series: number | null;
+  readonly max_series: number;
   /** Largest families that no shipped dashboard or rule reads. */
   readonly unused: readonly FamilySeries[];
 }
@@ -48,7 +49,7 @@ export function countAllSeries(config: Config, views: readonly TargetView[], pag
         source,
         series: sumSeries(families),
         most_of_one_target: Math.max(0, ...targets.map((view) => sumSeries(countByFamily(source, [view])))),
-        max_series: (settings?.['max_series'] as number | undefined) ?? null,
+        max_series: (settings?.['max_series'] as number | undefined) ?? DEFAULT_MAX_SERIES,
         unused: families.filter(isUnused).slice(0, MAX_UNUSED),
       },
     };
@@ -95,7 +96,7 @@ export function describeSeries({ families, sources, total, unused }: SeriesRepor
   if (total === 0) return [];
   const lines = sources.map(
     ({ max_series: limit, most_of_one_target: largest, series, source }) =>
-      `read from ${source}: ${series}, at most ${largest} per target${limit === null ? '' : ` (max_series: ${limit})`}`,
+      `read from ${source}: ${series}, at most ${largest} per target (max_series: ${limit})`,
   );
   if (families.length > 0)
     lines.push(`largest: ${families.map(({ family, series }) => `${family} ${series}`).join(', ')}`);

@@ -47,11 +47,11 @@ test('lists series by source and family, and unused ones', () => {
   expect(report).toMatchObject({ total: 72, exported: 3, unused: 2 });
   expect(report.sources).toMatchObject([
     { source: 'lxd', series: 60, most_of_one_target: 50, max_series: 500 },
-    { source: 'ceph', series: 12, most_of_one_target: 12, max_series: null, unused: [] },
+    { source: 'ceph', series: 12, most_of_one_target: 12, max_series: 400_000, unused: [] },
   ]);
   expect(describeSeries(report)).toEqual([
     'read from lxd: 60, at most 50 per target (max_series: 500)',
-    'read from ceph: 12, at most 12 per target',
+    'read from ceph: 12, at most 12 per target (max_series: 400000)',
     'largest: lxd_procs_total 40, lxd_network_receive_packets_total 20, rackwatch_ceph_rbd_latency_seconds 12',
     'To omit the 2 series that no shipped dashboard or rule reads, set only_used_metrics: true.',
   ]);
