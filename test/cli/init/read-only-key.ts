@@ -68,8 +68,9 @@ export function inspect(lab: KeyLab) {
       for (const [name, [path, method, body]] of Object.entries(attempts))
         for (const endpoint of lab.endpoints) {
           const { status } = await call(endpoint + path, key, method, body);
-          expect([200, 403]).toContain(status);
-          if (status === 200) allowed.add(name);
+          // Incus has no folder for the output until a program has written some.
+          expect([200, 403, ...(name.startsWith('exec') ? [404] : [])]).toContain(status);
+          if (status !== 403) allowed.add(name);
         }
       return [...allowed];
     },

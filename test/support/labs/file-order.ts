@@ -16,6 +16,7 @@ const FIRST = [
   ],
   ...['services/servers', 'first-steps/two-commands', 'alerts/disturbed-scrapes'],
   ...['packaging/debian-package', 'ceph/drills', 'lxd/cluster', 'frr/newer', 'incus/rights', 'frr/cluster'],
+  'incus/certificate',
   ...['insights/redundancy', 'ovn/failover', 'packaging/lxd-instance', 'frr/large-router', 'lxd/maintenance'],
   ...['e2e/preflight', 'http/browser', 'ovn/ordinary-work', 'ovn/incus-daemons', 'reads/sample', 'alerts/times'],
   ...['real-faults', 'live', 'interruptions'].map((name) => `scenarios/${name}`),
