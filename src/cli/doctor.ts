@@ -1,3 +1,4 @@
+import { dirname, resolve } from 'node:path';
 import { insights } from '../insights/index.ts';
 import { isSingleServer } from '../model/members/cluster-size.ts';
 import { sources } from '../sources/index.ts';
@@ -10,9 +11,16 @@ import { showProgress } from './doctor/progress.ts';
 import { isOk } from './doctor/report.ts';
 import { askService } from './doctor/service.ts';
 import { renderReport } from './doctor/text.ts';
+import { hasPendingKeys } from './init/pending-key.ts';
 import { shouldUseColour } from './layout.ts';
 import { openApp, pickSourcesAndStateFile } from './open-app.ts';
 import type { CliOptions } from './options.ts';
+import { suggestCommand } from './suggest-command.ts';
+
+const describeUnfinishedInit = (file: string): readonly string[] =>
+  hasPendingKeys(dirname(resolve(file)))
+    ? [`init has not finished, and may have left a key with full access. Run: ${suggestCommand('init', file)}`]
+    : [];
 
 /** Reads every target once and prints a report. Returns 1 if a read fails, a name matches nothing, or alerts reach nobody. */
 export async function doctor({
@@ -20,7 +28,8 @@ export async function doctor({
   json = false,
   source: sourceNames = [],
 }: CliOptions): Promise<number> {
-  const { config, problems, warnings } = checkAsService(file);
+  const { config, problems: ofConfig, warnings } = checkAsService(file);
+  const problems = [...ofConfig, ...describeUnfinishedInit(file)];
   const app = openApp(file, {
     config: pickSourcesAndStateFile(config, sourceNames, file),
     log: createLogger('silent'),

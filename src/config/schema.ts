@@ -8,7 +8,7 @@ import { limitsConfig } from './limits.ts';
 import { notMonitoredConfig } from './not-monitored.ts';
 import { notifyConfig } from './notify.ts';
 import { hasValidPort, invalidPortMessage } from './port.ts';
-import { parseConfig } from './problems.ts';
+import { ConfigError } from './problems.ts';
 import { proxyConfig } from './proxy.ts';
 import { targetSettings } from './settings.ts';
 import { webUrl } from './web-url.ts';
@@ -23,7 +23,11 @@ const listenAddress = z
   .refine(hasValidPort, invalidPortMessage);
 
 /** @throws ConfigError */
-export const parseListen = (text: string): string => parseConfig(listenAddress, JSON.stringify(text), '--listen');
+export function parseListen(text: string): string {
+  const { error } = listenAddress.safeParse(text);
+  if (error) throw new ConfigError([`--listen: ${error.issues[0]?.message}`]);
+  return text;
+}
 
 export function configSchema(sources: readonly AnySource[], insights: readonly AnyInsight[] = []) {
   const schema = z.strictObject({

@@ -31,10 +31,13 @@ export function mergeConfig(
   const isDecided = ([key]: readonly string[]) => key === 'accept_by_http' && document.has(key);
   const changed = values.filter(([path, value]) => document.getIn(path) !== value && !isDecided(path));
   for (const [path, value] of changed) document.setIn(path, document.createNode(value));
+  // Only a new login comes with this setting.
+  const endsWaiver = settings.accept_by_http && document.delete('login');
   for (const { entries, path } of additions) addEntries(document, path, entries);
   const added = [
     ...sources.map(({ key }) => String(key)),
     ...changed.map(([path]) => path.join('.')),
+    ...(endsWaiver ? ['a login'] : []),
     ...additions.map(({ path }) => path.join('.')),
   ];
   return { text: added.length > 0 ? renderEdited(document, oldText) : oldText, added };

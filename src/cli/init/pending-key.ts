@@ -39,6 +39,8 @@ export type PendingKey = z.output<typeof schema>;
 const fileIn = (folder: string): string => join(folder, '.pending-key.json');
 const pemIn = (folder: string): string => join(folder, '.pending-key.pem');
 
+export const hasPendingKeys = (folder: string): boolean => existsSync(fileIn(folder));
+
 export function readPendingKey(folder: string): PendingKey | undefined {
   const file = fileIn(folder);
   if (!existsSync(file)) return undefined;

@@ -63,7 +63,8 @@ const remedies: Readonly<Record<Obstacle['kind'], string>> = {
   stopped: 'start it, or name another instance in `from` of its probes',
   deleted: 'name another instance in `from` of its probes',
   program: 'install curl in it, or name another instance in `from` of its probes',
-  rights: 'give `sources.probes.lxd` an identity that may exec in it, or use the heartbeat in "Monitor your services"',
+  rights:
+    'run `rackwatch init` with a new token, which lets the key run programs in it, or use the heartbeat in "Monitor your services"',
   unread: 'check that the server and the instance answer. A virtual machine needs its agent',
 };
 

@@ -69,7 +69,7 @@ export async function planMoreRights({ spare }: KeyPlan, reason: string, context
   print(`! ${reason} For that, init needs a new token: ${newTokenHint}.`);
   const token = prompt.isInteractive ? await readToken(prompt, 'Token, or Enter to go on without') : '';
   if (token === '') {
-    print(`  Then repeat this command with the token: ${suggestCommand('init --token -', context.file)}`);
+    print('  Then repeat this command with --token -, and paste the token.');
     return undefined;
   }
   const access = await accessByToken(token, undefined, context, (client) =>
@@ -131,6 +131,11 @@ async function planNewKey(access: LxdAccess, wish: Choice | undefined, context: 
   if (wish === 'full') return unchanged;
   const { client, info, isLimited, rights } = await inspect(access);
   if (rights.scope === 'read-only' || (isLimited && !wish)) return unchanged;
+  // Such a key cannot remove itself, so it stays pending for the next run.
+  if (rights.scope === 'projects')
+    throw new Error(
+      `this identity ${describeAccess(rights)}, but cannot create a read-only key. Use a token without --restricted for that. To keep this identity as it is, repeat the command with --full-access instead of --read-only.`,
+    );
   const https = access.certificate ? client : await findHttpsEndpoint(info);
   const offer = offerOfRelease(info.api_extensions);
   const obstacle = offer.obstacle ?? findObstacle({ https, info, isLimited, rights }, context);

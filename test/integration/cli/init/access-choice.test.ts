@@ -103,6 +103,17 @@ describe('a limited identity', () => {
     expect(output).not.toContain('full access');
   });
 
+  test('cannot become read-only, and stays usable, which doctor mentions until init has finished', async () => {
+    const { config, init, listAdded, newToken } = await start('incus 7.0');
+    await init({ config, token: await newToken(), 'full-access': true });
+    const token = await newToken({ name: 'web', restricted: true, projects: ['web'] });
+    await expect(init({ config, token, 'read-only': true })).rejects.toThrow('Use a token without --restricted');
+    const diagnose = async () => (await runCommand('doctor', '--config', config, '--source', 'incus')).stderr;
+    expect(await diagnose()).toContain('init has not finished');
+    await init({ config, token, 'full-access': true });
+    expect([listAdded(), await diagnose()]).toEqual([['web'], expect.not.stringContaining('init has not finished')]);
+  });
+
   test('replaces a key with full access, which removes itself', async () => {
     const { config, init, newToken, store } = await start('lxd 5.21');
     await init({ config, token: await newToken(), 'full-access': true });

@@ -43,6 +43,29 @@ test('the login can be refused', async () => {
   expect(output).toContain('! listen: every host that reaches 10.0.0.5:9947 can read the pages without a login');
 });
 
+test('--listen ends an earlier refusal, and names an address that the host lacks', async () => {
+  const { file } = await initWith('10.0.0.5', 'No');
+  const { config, output } = await runInit({ config: file, listen: '192.0.2.77:9947' }, host);
+  expect([config.web_config_file, config.login]).toEqual(['rackwatch-web.yml', undefined]);
+  expect(output).toContain('this machine does not have the address 192.0.2.77');
+});
+
+test.each([
+  ['http://10.0.0.5:9947', 'https://10.0.0.5:9947'],
+  ['http://proxy:8080', 'http://proxy:8080'],
+])('after TLS was added, links to %s use %s', async (link, expected) => {
+  const { file, folder, text } = await initWith('10.0.0.5');
+  const { certificate: cert, key } = await createIdentity({ commonName: 'own', usage: 'server', hosts: ['own'] });
+  appendFileSync(join(folder, 'rackwatch-web.yml'), `tls_server_config: ${JSON.stringify({ cert, key })}\n`);
+  writeFileSync(file, text.replace('http://10.0.0.5:9947', link));
+  expect((await runInit({ config: file }, host)).output).toContain(`Then open ${expected}/`);
+  const generated = listFiles(folder).filter((path) => /^(alerts|dashboards)\//.test(path));
+  const links = generated.flatMap(
+    (path) => readFileSync(join(folder, path), 'utf8').match(/https?:\/\/(10\.0\.0\.5|proxy):\d+(?=\/runbooks)/g) ?? [],
+  );
+  expect(new Set(links)).toEqual(new Set([expected]));
+});
+
 test('the password is shown once, and Prometheus has its own, which it only sends to rackwatch', async () => {
   const { file, folder, output } = await initWith('10.0.0.5');
   const [, password = ''] = readLogin(output).split(':');
