@@ -69,7 +69,7 @@ test('discovers the cluster, the OVN databases and the routers from one endpoint
   expect(await runCommand('check', '--config', file)).toMatchObject({ code: 0, stdout: `${file}: OK\n` });
   const folder = dirname(file);
   expect(stdout).toContain(`Written: ${file}.\n`);
-  expect(readdirSync(join(folder, 'secrets')).sort()).toEqual(['metrics.password', 'web.password']);
+  expect(readdirSync(join(folder, 'secrets')).sort()).toEqual(['alerts.password', 'metrics.password', 'web.password']);
   expect(readFileSync(join(folder, 'lxd.key'), 'utf8')).toBe(readFileSync(lxd.key_file, 'utf8'));
   expect(statSync(join(folder, 'lxd.key')).mode & 0o007).toBe(0);
   expect(readdirSync(join(folder, 'alerts')).sort()).toEqual([
