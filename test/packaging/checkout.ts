@@ -29,6 +29,7 @@ export function secretPaths(): readonly string[] {
     ...alertmanager.flatMap(([, name = '']) => [`alerts/${name}`, `alerts/secrets/${name}`]),
     ...example.flatMap(([, name = '']) => [name, `rackwatch/${name}`, `rackwatch/secrets/${name}`]),
     ...ofInit.flatMap(([, ...names]) => names.filter(Boolean)),
+    'alerts/logins/alerts.password',
     'state/state.json',
     'rackwatch/rackwatch.yaml',
     '.env',

@@ -75,6 +75,7 @@ test('discovers the cluster, the OVN databases and the routers from one endpoint
   expect(readdirSync(join(folder, 'alerts')).sort()).toEqual([
     'alertmanager-additions.yml',
     'alertmanager.yml',
+    'logins',
     'prometheus-ha.yml',
     'prometheus.yml',
     'rules',

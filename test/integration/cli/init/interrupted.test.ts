@@ -44,7 +44,7 @@ test('after a kill between any two files, the same command gives the same folder
     moments.push({ copy, trusted: state.trusted });
   };
   const { text } = await watchRenames(record, () => run(folder));
-  expect(moments).toHaveLength(12);
+  expect(moments).toHaveLength(14);
   for (const { copy, trusted } of moments) {
     state.trusted = trusted;
     expect((await run(copy)).text).toBe(text);
