@@ -15,7 +15,11 @@ describeLab(['frr', 'lxd'], () => {
 
   test('discovers a real LXD and the router in a container, and writes a working file', async () => {
     const { certificate, key_file } = lxdAccess(endpoint, 'client');
-    const { file, output: stdout, text } = await runInit({ endpoint, certificate, key: key_file });
+    const {
+      file,
+      output: stdout,
+      text,
+    } = await runInit({ endpoint, certificate, key: key_file, router: ['infra/frrlab-r1'] });
     const { environment } = await query<{ environment: { certificate_fingerprint: string; server_version: string } }>(
       '/1.0',
     );
