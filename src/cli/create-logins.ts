@@ -15,6 +15,7 @@ import type { Config } from '../config/schema.ts';
 import { loadWebConfig } from '../http/web-config.ts';
 import { readText } from '../protocols/text-file.ts';
 import { chooseGroup } from './configure/written-files.ts';
+import { print } from './print.ts';
 import { replaceFile } from './replace-file.ts';
 
 /** 120 random bits cannot be guessed at any cost, and a low one keeps wrong passwords cheap for the server. */
@@ -88,8 +89,10 @@ export function preparePasswords({ file, web_config_file: webConfig }: Config): 
   const people = new Map(webConfig === undefined ? [] : loadWebConfig(webConfig).users);
   const metrics = preparePassword(metricsPasswordFileOf(file), file);
   const hash = people.get(METRICS_USER);
-  if (webConfig !== undefined && people.size > 0 && !(hash && compareSync(metrics, hash)))
+  if (webConfig !== undefined && people.size > 0 && !(hash && compareSync(metrics, hash))) {
     setUser(webConfig, METRICS_USER, metrics, file);
+    print(`Updated: ${webConfig}, with the login of ${METRICS_USER}.`);
+  }
   people.delete(METRICS_USER);
   const ownFile = passwordFileOf(webConfig ?? file);
   // Grafana takes no hash, and a hand-written web configuration has nothing else.
