@@ -4,16 +4,15 @@ import { findDisabled, listDisabledFeatures } from './alerts/switched-off.ts';
 import { checkAsService } from './check-as-service.ts';
 import { listVersionNeeds } from './configure/integrations.ts';
 import { listReceivers } from './configure/receivers.ts';
-import { findMissingAddress } from './listen-address.ts';
+import { describeMissingAddress } from './listen-address.ts';
 import type { CliOptions } from './options.ts';
 
 /** Validates a configuration, and the files and environment variables that it refers to. Uses no network. */
 export async function check({ config: file = '', strict = false }: CliOptions): Promise<number> {
   const { config, problems, warnings: configWarnings } = checkAsService(file);
   const warnings = [...configWarnings];
-  const missingAddress = findMissingAddress(config.listen);
-  if (missingAddress)
-    warnings.push(`${file}: listen: this machine does not have the address ${missingAddress}, so serve will not start`);
+  const missingAddress = describeMissingAddress(config.listen);
+  if (missingAddress) warnings.push(`${file}: ${missingAddress}`);
   for (const line of problems) process.stderr.write(`${line}\n`);
   for (const line of warnings) process.stderr.write(`${line} (warning)\n`);
   if (problems.length > 0 || (strict && warnings.length > 0)) return 1;

@@ -40,7 +40,7 @@ import { offerStart } from './init/start.ts';
 import { describeDiscovery } from './init/summary.ts';
 import { listUnread } from './init/unread.ts';
 import { offerUpdates } from './init/update/index.ts';
-import { findMissingAddress } from './listen-address.ts';
+import { describeMissingAddress } from './listen-address.ts';
 import type { CliOptions } from './options.ts';
 import { endWith, print } from './print.ts';
 import { suggestCommand } from './suggest-command.ts';
@@ -134,9 +134,8 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
     print(
       `! After a restart, rackwatch will no longer listen on ${old.listen}. Update the Prometheus that scrapes it.`,
     );
-  const missingAddress = given.listen && findMissingAddress(given.listen);
-  if (missingAddress)
-    print(`! listen: this machine does not have the address ${missingAddress}, so serve will not start.`);
+  const missingAddress = given.listen && describeMissingAddress(given.listen);
+  if (missingAddress) print(`! ${missingAddress}.`);
   return { config, endpoint: access.endpoint, isPortNew: settings.listen !== undefined && !given.listen };
 }
 

@@ -12,6 +12,8 @@ loopback.addSubnet('127.0.0.0', 8);
 
 export const isLoopback = (host: string): boolean => /^localhost$/i.test(host) || loopback.check(host, familyOf(host));
 
+export const isWildcard = (host: string): boolean => ['', '::', '0.0.0.0'].includes(host);
+
 export function splitAddress(address: string): { host: string; port: number } {
   const colon = address.lastIndexOf(':');
   return { host: stripBrackets(address.slice(0, colon)), port: Number(address.slice(colon + 1)) };
@@ -20,7 +22,7 @@ export function splitAddress(address: string): { host: string; port: number } {
 /** `HOST:PORT` at which a program on this machine reaches a server that listens on `listen`. */
 export function localAddressOf(listen: string): string {
   const { host, port } = splitAddress(listen);
-  return `${['', '::', '0.0.0.0'].includes(host) ? '127.0.0.1' : bracketIPv6(host)}:${port}`;
+  return `${isWildcard(host) ? '127.0.0.1' : bracketIPv6(host)}:${port}`;
 }
 
 /** Returns the IP address in `listen` if no interface has it yet, as with a virtual IP. Ignores host names. */
@@ -31,4 +33,9 @@ export function findMissingAddress(listen: string): string | undefined {
   const own = Object.values(networkInterfaces()).flatMap((addresses = []) => addresses.map((one) => one.address));
   for (const ip of ['0.0.0.0', '::', ...own]) present.addAddress(ip, familyOf(ip));
   return present.check(address, familyOf(address)) ? undefined : address;
+}
+
+export function describeMissingAddress(listen: string): string | undefined {
+  const address = findMissingAddress(listen);
+  return address && `listen: this machine does not have the address ${address}, so serve will not start`;
 }

@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import type { Config } from '../../config/schema.ts';
 import { stripBrackets } from '../../engine/brackets.ts';
-import { isLoopback, splitAddress } from '../listen-address.ts';
+import { isLoopback, isWildcard, splitAddress } from '../listen-address.ts';
 
 /** The addresses of the generated setups. These programs have no TLS, so no link opens them to the network. */
 export const addresses = { grafana: '127.0.0.1:3000', prometheus: '127.0.0.1:9090', alertmanager: '127.0.0.1:9093' };
@@ -22,7 +22,7 @@ export function reaches(link: string, listen: string): boolean {
     name.replace(/^localhost$/, '127.0.0.1'),
   );
   if (Number(linkPort || (protocol === 'https:' ? 443 : 80)) !== port) return false;
-  if ([linked, '', '0.0.0.0', '::'].includes(bound)) return true;
+  if (bound === linked || isWildcard(bound)) return true;
   return !isLoopback(bound) && (isIP(linked) === 0 || isIP(bound) === 0);
 }
 

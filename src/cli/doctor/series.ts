@@ -21,7 +21,6 @@ interface SourceSeries {
   readonly series: number;
   /** Number of series of the largest target. `max_series` applies to this number. */
   readonly most_of_one_target: number;
-  /** Configured limit; null if there is none. */
   readonly max_series: number;
   /** Largest families that no shipped dashboard or rule reads. */
   readonly unused: readonly FamilySeries[];

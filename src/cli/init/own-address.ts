@@ -4,7 +4,7 @@ import { bracketIPv6, stripBrackets } from '../../engine/brackets.ts';
 import { inRanges, LINK_LOCAL_RANGES, PRIVATE_RANGES } from '../../model/routing/address-ranges.ts';
 import { isWebUrl } from '../configure/integrations.ts';
 import { reaches } from '../configure/links.ts';
-import { DEFAULT_LISTEN, isLoopback, splitAddress } from '../listen-address.ts';
+import { DEFAULT_LISTEN, isLoopback, isWildcard, splitAddress } from '../listen-address.ts';
 import { findOwnCertificate } from '../own-certificate.ts';
 import type { Lookups } from './lookups.ts';
 import type { Prompt } from './prompt.ts';
@@ -15,8 +15,6 @@ const isPrivate = inRanges([...PRIVATE_RANGES, ...LINK_LOCAL_RANGES]);
 /** Never a public address, because the password would cross the internet without TLS. */
 const proposeHost = (lookups: Lookups): string =>
   lookups.listOwnAddresses().find((address) => isIPv4(address) && isPrivate(address)) ?? '127.0.0.1';
-
-const isWildcard = (host: string): boolean => ['', '::', '0.0.0.0'].includes(host);
 
 /** The keys for `--listen`. Links need an address that other hosts can open, which a wildcard is not. */
 export function useAddress(listen: string, lookups: Lookups, old: Config | undefined): Settings {

@@ -1,6 +1,5 @@
-import { X509Certificate } from 'node:crypto';
 import { codeOf, ExpectedRefusal } from '../../engine/errors.ts';
-import { normalizeFingerprint } from '../tls/fingerprint.ts';
+import { fingerprintOfPem } from '../tls/fingerprint.ts';
 import { maxAge } from './ages.ts';
 import type { ServerInfo } from './api.ts';
 import { driverFor, GROUPS_EXTENSION, ROUTING_EXTENSION, scriptletOf } from './authorization.ts';
@@ -63,9 +62,7 @@ export async function readRights(
   const server = { hasReadOnlyKeys: has(GROUPS_EXTENSION) || has(ROUTING_EXTENSION) };
   if (usesSocket) return { ...server, credential: 'unix socket', fingerprint: '', scope: 'full' };
   const usesCertificate = clientCertificate !== undefined && (info.auth_user_method ?? 'tls') === 'tls';
-  const fingerprint = usesCertificate
-    ? normalizeFingerprint(new X509Certificate(clientCertificate).fingerprint256)
-    : '';
+  const fingerprint = usesCertificate ? fingerprintOfPem(clientCertificate) : '';
   const identity = has(GROUPS_EXTENSION) ? await read<CurrentIdentity>('/1.0/auth/identities/current') : undefined;
   const access = identity?.fine_grained ? accessOfIdentity(identity) : await readAccess(read, fingerprint, info);
   return { ...server, credential: usesCertificate ? 'certificate' : 'token', fingerprint, ...access };

@@ -7,10 +7,14 @@ export const normalizeFingerprint = (fingerprint: string): string => fingerprint
 /** The first twelve digits, as the `lxc` and `incus` commands print them. */
 export const shortFingerprint = ({ fingerprint }: { readonly fingerprint: string }): string => fingerprint.slice(0, 12);
 
+/** SHA-256 of the first certificate. */
+export const fingerprintOfPem = (pem: string | Buffer): string =>
+  normalizeFingerprint(new X509Certificate(pem).fingerprint256);
+
 /** SHA-256 of the first certificate in a PEM file. @throws an error that names the file */
 export function fingerprintOfFile(file: string): string {
   try {
-    return normalizeFingerprint(new X509Certificate(readFileSync(file)).fingerprint256);
+    return fingerprintOfPem(readFileSync(file));
   } catch (error) {
     const isReadError = error instanceof Error && 'syscall' in error;
     throw new Error(`${file}: ${isReadError ? 'cannot be read' : 'not a certificate in PEM'}`, { cause: error });

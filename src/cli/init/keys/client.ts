@@ -2,8 +2,9 @@ import { X509Certificate } from 'node:crypto';
 import { codeOf } from '../../../engine/errors.ts';
 import type { ServerInfo } from '../../../protocols/lxd/api.ts';
 import { type Rights, readRights } from '../../../protocols/lxd/rights.ts';
+import { keyNameOf } from '../../../protocols/lxd/scriptlet.ts';
 import { type LxdRequest, LxdServer, type ServerOptions } from '../../../protocols/lxd/server.ts';
-import { normalizeFingerprint } from '../../../protocols/tls/fingerprint.ts';
+import { fingerprintOfPem } from '../../../protocols/tls/fingerprint.ts';
 import type { Identity } from '../../../protocols/tls/identity.ts';
 import { connectionOf, type LxdAccess, MAX_BODY_BYTES } from '../lxd-access.ts';
 
@@ -14,14 +15,10 @@ export type Client = Pick<ServerOptions, 'ca' | 'endpoint' | 'identity' | 'pin' 
 
 export const clientOf = (access: LxdAccess): Client => ({ endpoint: access.endpoint, ...connectionOf(access) });
 
-export const fingerprintOf = ({ certificate }: Identity): string =>
-  normalizeFingerprint(new X509Certificate(certificate).fingerprint256);
+export const fingerprintOf = ({ certificate }: Identity): string => fingerprintOfPem(certificate);
 
 export const hasKey = (client: Client | undefined, key: Identity): boolean =>
   client?.identity !== undefined && fingerprintOf(client.identity) === fingerprintOf(key);
-
-/** The encoding that all releases accept at `/1.0/certificates`. */
-export const base64Of = ({ certificate }: Identity): string => new X509Certificate(certificate).raw.toString('base64');
 
 export async function withServer<T>(client: Client, use: (server: LxdServer, signal: AbortSignal) => Promise<T>) {
   const server = new LxdServer({ ...client, maxBodyBytes: MAX_BODY_BYTES, title: 'the server' });
@@ -37,6 +34,13 @@ export const get = <T>(client: Client, path: string): Promise<T> =>
 
 export const send = (client: Client, request: LxdRequest) =>
   withServer(client, (server, signal) => server.send(request, signal));
+
+/** Adds the key to the trust store, in the encoding that all releases accept. */
+export async function trustKey(admin: Client, key: Identity): Promise<void> {
+  const certificate = new X509Certificate(key.certificate).raw.toString('base64');
+  const body = { type: 'client', name: keyNameOf(fingerprintOf(key)), certificate };
+  await send(admin, { method: 'POST', path: '/1.0/certificates', body });
+}
 
 export const readInfo = (client: Client): Promise<ServerInfo> => get(client, '/1.0');
 

@@ -12,7 +12,7 @@ import {
 } from '../../../protocols/lxd/scriptlet.ts';
 import { canReadConfig } from '../../../protocols/lxd/trust.ts';
 import type { Identity } from '../../../protocols/tls/identity.ts';
-import { base64Of, type Client, fingerprintOf, get, ignore, readInfo, send } from './client.ts';
+import { type Client, fingerprintOf, get, ignore, readInfo, send, trustKey } from './client.ts';
 
 /** The first extension of the releases that keep secrets out of events and operations. */
 export const SAFE_EVENTS_EXTENSION = 'authorization_scriptlet_request';
@@ -58,8 +58,7 @@ export async function addToIncus(admin: Client, key: Identity, execIn: readonly 
     const others = listEntries(info, ownKey)?.filter((other) => other.fingerprint !== adminKey) ?? [];
     return { 'authorization.scriptlet': renderScriptlet([...others, entry]), 'authorization.client.tls': 'scriptlet' };
   });
-  const body = { type: 'client', name, certificate: base64Of(key) };
-  await send(admin, { method: 'POST', path: '/1.0/certificates', body });
+  await trustKey(admin, key);
 }
 
 /**

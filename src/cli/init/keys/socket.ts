@@ -1,9 +1,8 @@
 import type { ServerInfo } from '../../../protocols/lxd/api.ts';
-import { keyNameOf } from '../../../protocols/lxd/scriptlet.ts';
 import { shakeHands } from '../../../protocols/tls/handshake.ts';
 import type { LxdAccess } from '../lxd-access.ts';
 import { addPendingKeys, lendPendingKey } from '../pending-key.ts';
-import { base64Of, type Client, fingerprintOf, send } from './client.ts';
+import { type Client, trustKey } from './client.ts';
 import { createKey } from './key-files.ts';
 
 /** Where the server of a socket takes keys. Loopback comes first, because the addresses of bridges change. */
@@ -22,7 +21,6 @@ export async function findHttpsEndpoint({ environment }: ServerInfo): Promise<Cl
 export async function leaveSocket(socket: Client, https: Client, folder: string): Promise<LxdAccess> {
   const identity = await createKey();
   await addPendingKeys(folder, https, { identity });
-  const body = { type: 'client', name: keyNameOf(fingerprintOf(identity)), certificate: base64Of(identity) };
-  await send(socket, { method: 'POST', path: '/1.0/certificates', body });
+  await trustKey(socket, identity);
   return lendPendingKey(folder, https, identity);
 }

@@ -8,6 +8,7 @@ import type { NotVerified } from './item.ts';
 /** What is lost if the server hides the settings of the networks. */
 export function networksNotVerified(facts: FactsView): readonly NotVerified[] {
   const hidden = currentList(facts, lxdFacts, 'networks').filter(({ isConfigHidden }) => isConfigHidden);
+  if (hidden.length === 0) return [];
   const bridges = hidden.filter(({ kind }) => kind === 'bridge');
   const ovn = hidden.filter(({ kind }) => kind === 'ovn');
   const isAudited = facts.of(frrFacts).length > 0 && mayHostsAnnounce(facts);
@@ -26,11 +27,13 @@ export function networksNotVerified(facts: FactsView): readonly NotVerified[] {
     remedy: 'only a key with full access can see them',
     input: 'network-dhcp',
   };
-  const routes: NotVerified = {
-    ...gap,
-    subject: new Intl.ListFormat('en-GB').format(unaudited),
-    remedy: 'list important routes with their next hops in `insights.routes.expect`; this line stays',
-    input: 'network-routes',
-  };
-  return [...(bridges.length > 0 ? [dhcp] : []), ...(isAudited && unaudited.length > 0 ? [routes] : [])];
+  const gaps = bridges.length > 0 ? [dhcp] : [];
+  if (isAudited && unaudited.length > 0)
+    gaps.push({
+      ...gap,
+      subject: new Intl.ListFormat('en-GB').format(unaudited),
+      remedy: 'list important routes with their next hops in `insights.routes.expect`; this line stays',
+      input: 'network-routes',
+    });
+  return gaps;
 }
