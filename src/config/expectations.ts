@@ -1,5 +1,4 @@
 import * as z from 'zod';
-import { duration } from './duration.ts';
 
 const text = z.string().min(1);
 
@@ -11,9 +10,6 @@ export const expectationsConfig = z
       .describe(
         'File for the learned things, so that missing things are reported after a restart as well. Its directory must be writable.',
       ),
-    forget_after: duration()
-      .prefault('1d')
-      .describe('Time after which a missing thing is no longer reported. Downtime of rackwatch does not count.'),
     expected: z
       .array(z.strictObject({ source: text, target: text, kind: text, name: text }))
       .default([])

@@ -77,7 +77,14 @@ function problemsOfIssue(issue: z.core.$ZodIssue, schema: z.ZodType): Problem[] 
   return [{ path, message: firstLine(issue.message) }];
 }
 
+/** Keys of the previous release that have no successor, with the reason. */
+const removedKeys = new Map([
+  ['expectations.forget_after', 'a missing thing is now reported until it returns, is replaced or is accepted'],
+]);
+
 function unknownKeyProblem(path: readonly string[], key: string, known: readonly string[]): Problem {
+  const reason = removedKeys.get([...path, key].join('.'));
+  if (reason) return { path: [...path, key], message: `remove this key: ${reason}`, atKey: true };
   const suggestion = closestMatch(key, known);
   const message = suggestion === undefined ? 'unknown key' : `unknown key: did you mean ${suggestion}?`;
   return { path: [...path, key], message, atKey: true, suggestion };

@@ -17,7 +17,6 @@ const host = fakeHost(new FakeCluster());
 /** Each returns milliseconds, or throws. */
 const readers: Readonly<Record<string, (text: string) => number | undefined>> = {
   'keys and preflight --wait': (text) => duration().parse(text),
-  'expectations.forget_after': (text) => load(`expectations: { forget_after: "${text}" }`).expectations.forget_after,
   'rate_limit.interval': loadInterval,
   'accept --until': (text) => parseEnd(text, '--until', 0).untilMs,
   'rackwatch-reboot --wait': (text) => parseOptions(['a', `--wait=${text}`], host)?.waitMs,

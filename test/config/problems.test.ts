@@ -17,6 +17,11 @@ const invalidConfigs: readonly [name: string, yaml: string, message: string][] =
   ['a list', '- 1\n', 'f.yaml:1:1: expected a mapping of keys, not a list'],
   ['repeated key', 'listen: a:1\nlisten: b:1\n', 'f.yaml:2:1: duplicate key'],
   ['unknown key', 'listn: x\n', 'f.yaml:1:1: listn: unknown key: did you mean listen?'],
+  [
+    'removed key',
+    'expectations: { forget_after: 7d }\n',
+    'f.yaml:1:17: expectations.forget_after: remove this key: a missing thing is now reported until it returns, is replaced or is accepted',
+  ],
   ['unknown source', 'sources:\n  lxc: {}\n', 'f.yaml:2:3: sources.lxc: unknown key: did you mean lxd?'],
   ['wrong type', 'listen: 9947\n', 'f.yaml:1:9: listen: expected text, not a number'],
   [
@@ -232,7 +237,7 @@ test('adds the scheme to the addresses of Prometheus and Alertmanager', () => {
 test('missing keys have defaults', () => {
   const config = parseConfig(configSchema(sources), oneSource, 'f.yaml');
   expect(config).toMatchObject({
-    expectations: { forget_after: 86_400_000, expected: [], accepted: [] },
+    expectations: { expected: [], accepted: [] },
     links: {},
     listen: '127.0.0.1:9947',
     scrape_timeout: 10_000,

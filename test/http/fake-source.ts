@@ -103,7 +103,7 @@ export function appOf(options: Options = {}): App {
       not_monitored: [],
       members: {},
       limits: {},
-      expectations: { forget_after: 86_400_000, expected: [], accepted: [] },
+      expectations: { expected: [], accepted: [] },
       insights: {},
     },
     sources: [fake],

@@ -124,17 +124,15 @@ export function restart(build: Build, storedFolder: string): Promise<Restart> {
   });
 }
 
-/** Longer than any run of the tests, and shorter than `forget_after`. */
-export const ABSENCE_MS = 12 * 3_600_000;
-
-/** Makes the stored verdicts and the ends of faults new, because rackwatch drops old ones, and the absences long. */
+/** Makes the stored verdicts and the ends of faults new, because rackwatch drops old ones. */
 function copyWithOtherTimes(storedFolder: string): string {
   const folder = temporaryFolder();
   cpSync(storedFolder, folder, { recursive: true });
-  for (const name of readdirSync(folder).filter((file) => /\.(verdict|missed|history|seen)$/.test(file))) {
-    const text = readFileSync(join(folder, name), 'utf8')
-      .replaceAll(/"(atMs|toMs|endedMs)":\d+/g, `"$1":${Date.now()}`)
-      .replaceAll(/"observedMs":[\d.]+/g, `"observedMs":${ABSENCE_MS}`);
+  for (const name of readdirSync(folder).filter((file) => /\.(verdict|history|seen)$/.test(file))) {
+    const text = readFileSync(join(folder, name), 'utf8').replaceAll(
+      /"(atMs|toMs|endedMs)":\d+/g,
+      `"$1":${Date.now()}`,
+    );
     writeFileSync(join(folder, name), text);
   }
   return folder;

@@ -6,7 +6,7 @@ import { main } from '../cli/program.ts';
 import { temporaryFolder } from '../support/temporary.ts';
 import { listFields, listLostFields } from './fields.ts';
 import { INTERFACE, LATEST_RELEASE, linesOf, pathOf, read, releasesWith } from './releases.ts';
-import { ABSENCE_MS, ACCEPTED_SOURCE, MISSING_SOURCE, type Restart, restart, watchHealthy } from './situations.ts';
+import { ACCEPTED_SOURCE, MISSING_SOURCE, type Restart, restart, watchHealthy } from './situations.ts';
 import { isAnnounced } from './upgrade-steps.ts';
 
 const build = { main, startDemoRack };
@@ -117,9 +117,10 @@ function testDuringFaults(release: string): void {
     expect(thingsIn(currentFile('state.json.part-bmc'))).toMatchObject(thingsIn(releasedFile('state.json.part-bmc')));
   });
 
-  test('the duration of an absence continues', () => {
-    const { missed } = readJson(currentFile('state.json.missed'));
-    expect(missed.find(({ name }: Thing) => name === MISSING_SOURCE).observedMs).toBeGreaterThan(ABSENCE_MS);
+  test('a missing thing is still reported', () => {
+    expect(Object.keys(storedFieldsIn(current.json['verdict']))).toContainEqual(
+      expect.stringContaining(MISSING_SOURCE),
+    );
   });
 
   test.each(listsOfFaults.filter(([file]) => existsSync(releasedFile(file))))(

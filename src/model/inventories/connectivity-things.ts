@@ -27,7 +27,7 @@ const kinds: ReadonlySet<string> = new Set([
   ...Object.values(sessionRoutes),
 ]);
 
-/** Clients need these things, so their loss has its own checks, and is reported until it is repaired or accepted. */
+/** Clients need these things, so their loss has its own checks. */
 export const isConnectivity = ({ kind }: Pick<KnownThing, 'kind'>): boolean => kinds.has(kind);
 
 export const sessionRoutesName = ({ name, vrf }: Pick<FrrPeer, 'name' | 'vrf'>, family: string): string =>

@@ -14,7 +14,6 @@ import type { KnownThing, Lister, Remembered } from '../../model/inventories/thi
 import type { FileFailures } from '../store/stored-file.ts';
 import { Learner, type Observation } from './learner.ts';
 import { matches, type Pattern, type ThingMemory } from './memory.ts';
-import { MissingTimer } from './missing-timer.ts';
 import { isEntryOfReader } from './reader-memory.ts';
 import { takeAcceptances } from './state-file.ts';
 import { type StateContent, StateStore } from './state-store.ts';
@@ -54,14 +53,14 @@ export interface ExpectationsOptions {
   /** False for commands that only read the state file. */
   readonly writesStateFile: boolean;
   readonly listers?: readonly Lister[];
-  /** Measures how long things are missing. By default, the times of the observations are used. */
+  /** Spaces out the writes. By default, the times of the observations are used. */
   readonly clock?: Pick<Clock, 'monotonic'> | undefined;
 }
 
 /**
  * Detects missing things. A thing is expected if it was seen before or is listed in the configuration. The state file,
  * if there is one, keeps the things across restarts. A missing thing is reported until it returns, is accepted (in the
- * configuration or with `rackwatch accept`), is deleted by its owner, or is forgotten after `forget_after`.
+ * configuration or with `rackwatch accept`), is replaced, or is deleted by its owner.
  */
 export class Expectations {
   readonly #learner: Learner;
@@ -70,7 +69,6 @@ export class Expectations {
   readonly #listers: readonly Lister[];
   readonly #clock: Pick<Clock, 'monotonic'> | undefined;
   readonly #store: StateStore;
-  #missingTimer = new MissingTimer();
   #config: ExpectationsConfig;
 
   constructor({ clock, config, writesStateFile, listers = allListers, log }: ExpectationsOptions) {
@@ -94,7 +92,6 @@ export class Expectations {
     const { memory } = this.#learner;
     for (const { missingSinceMs = 0, ...thing } of memory.allMissing())
       memory.put({ ...thing, missingSinceMs: shiftTime(missingSinceMs) });
-    this.#missingTimer.followClock(shiftTime);
   }
 
   /** Missing things that are neither accepted nor contained in another missing thing. */
@@ -144,7 +141,6 @@ export class Expectations {
     const { facts, nowMs } = observation;
     this.#learner.learn(observation, this.#config.expected);
     const monotonicMs = this.#clock?.monotonic() ?? nowMs;
-    this.#missingTimer.update(this.#learner.memory.allMissing(), monotonicMs);
     this.#forgetObsolete(facts);
     this.#store.saveIfDue(this.#config.state_file, this.#stateContent(), monotonicMs);
     return this.#knownIn(this.#learner.memory, observation);
@@ -174,14 +170,13 @@ export class Expectations {
   }
 
   #stateContent(): StateContent {
-    return { memory: this.#learner.memory, sources: this.#learner.sourceDigests, missingTimer: this.#missingTimer };
+    return { memory: this.#learner.memory, sources: this.#learner.sourceDigests };
   }
 
   #load(): void {
-    const { periods, state } = this.#store.load(this.#config.state_file);
+    const state = this.#store.load(this.#config.state_file);
     for (const thing of state.things) this.#learner.memory.put(thing);
     this.#learner.sourceDigests = state.sources;
-    this.#missingTimer = new MissingTimer(periods);
     this.#store.markSaved(this.#learner.memory);
   }
 
@@ -193,21 +188,15 @@ export class Expectations {
     return this.#config.accepted.some((pattern) => matches(pattern, thing));
   }
 
-  /** Forgets missing things that have expired, were accepted, or were deleted by their owner. */
+  /** Forgets missing things that were accepted, or were deleted by their owner. */
   #forgetObsolete(facts: FactsView): void {
-    const { forget_after, state_file } = this.#config;
+    const { state_file } = this.#config;
     const acceptances = this.#writesStateFile && state_file !== undefined ? this.#takeAcceptances(state_file) : [];
     const isAccepted = (thing: KnownThing) => acceptances.some((pattern) => matches(pattern, thing));
     const { memory } = this.#learner;
     if (acceptances.length > 0)
       for (const waiver of memory.allMissing().filter(isAccepted).map(waiverOf)) if (waiver) memory.put(waiver);
-    this.#forget(
-      this.#learner,
-      (thing) =>
-        isDeleted(thing, facts, memory.has) ||
-        (!isConnectivity(thing) && this.#missingTimer.observedMsOf(thing) >= forget_after) ||
-        isAccepted(thing),
-    );
+    this.#forget(this.#learner, (thing) => isDeleted(thing, facts, memory.has) || isAccepted(thing));
   }
 
   /** Only forgets things that are missing and not configured. */

@@ -9,7 +9,6 @@ import { appendLines, parseLines, splitLines } from '../store/line-file.ts';
 import { assertWasRead, readStored } from '../store/stored-file.ts';
 import { readVersioned, unreadableName } from '../store/versioned-file.ts';
 import type { Pattern } from './memory.ts';
-import type { MissingPeriod } from './missing-timer.ts';
 
 const thingKey = z.strictObject({ source: z.string(), target: z.string(), kind: z.string(), name: z.string() });
 
@@ -45,30 +44,9 @@ export function readState(file: string): State {
   }
 }
 
-export const writeState = (file: string, { sources, things }: State): void =>
-  replaceDurably(file, { version: 1, sources, things });
-
-function replaceDurably(file: string, content: object): void {
+export function writeState(file: string, { sources, things }: State): void {
   assertWasRead(file);
-  disk.call('replaceDurably', file, `${JSON.stringify(content)}\n`, dirname(file));
-}
-
-const periodsSchema = z.object({
-  version: z.literal(1).optional(),
-  missed: z.array(thingKey.extend({ missingSinceMs: z.number(), observedMs: z.number() })),
-});
-
-/** How long each thing has been missing is stored in a separate file. */
-export const periodFile = (file: string): string => `${file}.missed`;
-
-export function writeMissingPeriods(file: string, missed: readonly MissingPeriod[]): void {
-  if (missed.length > 0 || disk.call('exists', periodFile(file)))
-    replaceDurably(periodFile(file), { version: 1, missed });
-}
-
-/** Without the file, the durations restart at 0, so things are reported as missing for longer. */
-export function readMissingPeriods(file: string): readonly MissingPeriod[] {
-  return readVersioned(periodFile(file), periodsSchema)?.missed ?? [];
+  disk.call('replaceDurably', file, `${JSON.stringify({ version: 1, sources, things })}\n`, dirname(file));
 }
 
 /** Separate state file for a process that reads only some sources, because two processes must not share a file. */

@@ -3,26 +3,14 @@ import type { MonotonicMs } from '../../engine/clock.ts';
 import { FileFailures } from '../store/stored-file.ts';
 import { readOrMoveAside } from '../store/versioned-file.ts';
 import type { ThingMemory } from './memory.ts';
-import type { MissingPeriod, MissingTimer } from './missing-timer.ts';
-import {
-  periodFile,
-  readMissingPeriods,
-  readState,
-  type State,
-  writeMissingPeriods,
-  writeState,
-} from './state-file.ts';
+import { readState, type State, writeState } from './state-file.ts';
 
 /** Maximum delay before changes are written. There is no delay if the number of missing things changes. */
 const MAX_SAVE_DELAY_MS = 30_000;
 
-/** Interval at which the durations of absences are written. A crash loses at most this much of each duration. */
-const DURATION_SAVE_INTERVAL_MS = 10 * 60_000;
-
 export interface StateContent {
   readonly memory: ThingMemory;
   readonly sources: State['sources'];
-  readonly missingTimer: MissingTimer;
 }
 
 /** Reads the state file, and writes it when something has changed. */
@@ -51,16 +39,14 @@ export class StateStore {
   }
 
   /** Returns an empty state if the file is unreadable. The writer keeps such a file under a new name. */
-  load(file: string | undefined): { readonly state: State; readonly periods: readonly MissingPeriod[] } {
+  load(file: string | undefined): State {
     this.#file = file;
     this.#savedFile = file;
-    return file === undefined ? emptyContent : this.#read(file);
+    return file === undefined ? emptyState : this.#read(file);
   }
 
-  #read(file: string) {
-    const state = readOrMoveAside(file, () => readState(file), this.#log, this.#isWriter);
-    const periods = readOrMoveAside(periodFile(file), () => readMissingPeriods(file), this.#log, this.#isWriter);
-    return { state: state ?? emptyContent.state, periods: periods ?? [] };
+  #read(file: string): State {
+    return readOrMoveAside(file, () => readState(file), this.#log, this.#isWriter) ?? emptyState;
   }
 
   markSaved(memory: ThingMemory): void {
@@ -74,10 +60,9 @@ export class StateStore {
     this.#file = file;
     if (!this.#isWriter || file === undefined) return;
     const isChanged = file !== this.#savedFile || content.memory.changeCount !== this.#savedChangeCount;
-    const isUrgent = isChanged && content.memory.missing().length !== this.#savedMissingCount;
-    if (!isChanged && content.missingTimer.list().length === 0) return;
-    if (!isUrgent && monotonicMs - this.#savedAtMs < (isChanged ? MAX_SAVE_DELAY_MS : DURATION_SAVE_INTERVAL_MS))
-      return;
+    if (!isChanged) return;
+    const isUrgent = content.memory.missing().length !== this.#savedMissingCount;
+    if (!isUrgent && monotonicMs - this.#savedAtMs < MAX_SAVE_DELAY_MS) return;
     this.#savedAtMs = monotonicMs;
     this.#save(file, content);
   }
@@ -86,16 +71,15 @@ export class StateStore {
     if (this.#isWriter && this.#file !== undefined) this.#save(this.#file, content);
   }
 
-  #save(file: string, { memory, missingTimer, sources }: StateContent): void {
+  #save(file: string, { memory, sources }: StateContent): void {
     this.#hasSaved = true;
     this.failures.attempt('write state_file', () => {
       if (file !== this.#savedFile || memory.changeCount !== this.#savedChangeCount)
         writeState(file, { sources, things: [...memory.all()] });
       this.#savedFile = file;
       this.markSaved(memory);
-      writeMissingPeriods(file, missingTimer.list());
     });
   }
 }
 
-const emptyContent = { state: { sources: {}, things: [] }, periods: [] } as const;
+const emptyState: State = { sources: {}, things: [] };

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { createLogger } from '../../../src/telemetry/logger.ts';
 import { readStops } from '../../../src/verdict/events/file.ts';
-import { readMissingPeriods, readState } from '../../../src/verdict/expectations/state-file.ts';
+import { readState } from '../../../src/verdict/expectations/state-file.ts';
 import { HistoryFile } from '../../../src/verdict/history/history-file.ts';
 import { readSeenFaults } from '../../../src/verdict/silences/acceptances/seen-faults.ts';
 import { LastVerdict } from '../../../src/verdict/store/last-verdict.ts';
@@ -32,11 +32,10 @@ describe.each(releasesWith(STATE))('the files of a killed process of %s', (relea
     expect(new Set(stops?.map(({ reason }) => reason))).toEqual(new Set(['itself', 'maintenance', 'pause']));
   });
 
-  test('the things, absences, recent faults and history are read whole', () => {
+  test('the things, recent faults and history are read whole', () => {
     const stateFile = copyState(release, STATE);
     const { sources, things } = stored();
     expect(readState(stateFile)).toMatchObject({ sources, things });
-    expect(readMissingPeriods(stateFile)).toMatchObject(stored('.missed').missed);
     expect(readSeenFaults(stateFile, stored('.seen').atMs)?.faults).toMatchObject(stored('.seen').faults);
     expect(new HistoryFile(log).read(stateFile)).toMatchObject(stored('.history'));
   });

@@ -114,7 +114,7 @@ test('a target that is no longer discovered is missing, and includes its things'
   const it = start();
   see(it, { ...complete, b2: { facts: { slots: ['a'] } } });
   expect(see(it, { b2: { facts: { slots: ['a'] } } })).toEqual(['box target b1']);
-  now += 25 * HOUR;
+  appendAcceptances(file, [{ name: 'b1' }]);
   expect(see(it, { b2: { facts: { slots: ['a'] } } })).toEqual([]);
   expect(emitted(it)).toEqual({
     rackwatch_expectations_saved: 1,
@@ -134,7 +134,7 @@ test('a target that was removed from the configuration is not missing, but a rem
   expect(see(it, { b2: {} }, { box: 'changed', other: 'y' })).toEqual([]);
   expect(see(it, { b2: {} }, { box: 'changed' })).toEqual(['rackwatch source other']);
   expect(see(it, {}, {})).toEqual(['rackwatch source box', 'rackwatch source other']);
-  now += 25 * HOUR;
+  appendAcceptances(file, [{ kind: 'source' }]);
   see(it, {}, {});
   expect(emitted(it)).toEqual({ rackwatch_expectations_saved: 1 });
 });
@@ -147,16 +147,15 @@ test.each(['x', 'changed'])('a discovered target is kept until discovery is read
   expect(see(it, { ...lacking, discovery: {}, fixed: {} }, { box })).toEqual(['box b1 disc b/1']);
 });
 
-test('after a day, a missing thing counts as accepted', () => {
+test('a missing thing is still reported after a year, and after a restart', () => {
   const it = start();
   see(it, complete);
   const lacking = { b1: { facts: { slots: ['a', 'b'], discs: ['a/1'] } } };
   see(it, lacking);
-  now += 23 * HOUR;
+  now += 365 * 24 * HOUR;
   expect(see(it, lacking)).toEqual(['box b1 disc b/1']);
-  now += HOUR;
-  expect(see(it, lacking)).toEqual([]);
-  expect(emitted(it)).toHaveProperty('rackwatch_expected_things box b1 disc', 1);
+  it.close();
+  expect(see(start(), lacking)).toEqual(['box b1 disc b/1']);
 });
 
 test('the configuration accepts the things that it lists, and always expects things that have never existed', () => {
@@ -312,51 +311,6 @@ test('ignores invalid lines among the acceptances', () => {
   expect(see(it, lacking)).toHaveLength(2);
   writeFileSync(`${file}.accept`, 'x\n{"name":7}\n{"name":"a/1"}\n');
   expect(see(it, lacking)).toEqual(['box b1 disc b/1']);
-});
-
-test('only time in which rackwatch ran counts towards forget_after, not clock changes or power cuts', () => {
-  const lacking = { b1: { facts: { slots: ['a', 'b'], discs: ['a/1'] } } };
-  let ranMs = 0;
-  const open = () => {
-    const config = expectationsConfig.parse({ state_file: file });
-    return new Expectations({
-      config,
-      writesStateFile: true,
-      log: log(),
-      listers: [boxes],
-      clock: { monotonic: () => ranMs },
-    });
-  };
-  const first = open();
-  see(first, complete);
-  see(first, lacking);
-  ranMs += 20 * HOUR;
-  now += 72 * HOUR;
-  expect(see(first, lacking)).toEqual(['box b1 disc b/1']);
-  first.close();
-  // Three days without power, after which the monotonic clock restarts.
-  ranMs = 0;
-  now += 72 * HOUR;
-  const second = open();
-  expect(see(second, lacking)).toEqual(['box b1 disc b/1']);
-  ranMs += 3 * HOUR;
-  expect(see(second, lacking)).toEqual(['box b1 disc b/1']);
-  ranMs += HOUR;
-  expect(see(second, lacking)).toEqual([]);
-  second.close();
-});
-
-test('reads the state file of a release without these times, and keeps its missing things for another day', () => {
-  const thing = { source: 'box', target: 'b1', kind: 'disc', name: 'b/1', sinceMs: 1, missingSinceMs: now - 20 * HOUR };
-  writeFileSync(file, JSON.stringify({ version: 1, sources: { box: 'x' }, things: [thing] }));
-  const it = start();
-  const lacking = { b1: { facts: { slots: ['a', 'b'], discs: ['a/1'] } } };
-  expect(see(it, lacking)).toEqual(['box b1 disc b/1']);
-  now += 23 * HOUR;
-  expect(see(it, lacking)).toEqual(['box b1 disc b/1']);
-  now += HOUR;
-  expect(see(it, lacking)).toEqual([]);
-  it.close();
 });
 
 test('renames an unreadable state file, except in commands that only read', () => {

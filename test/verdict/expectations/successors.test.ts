@@ -8,7 +8,7 @@ import { temporaryFile } from '../../support/temporary.ts';
 
 /** Observes one state a day, each with a new process, and returns what is missing at the end. */
 function missingAfter(...states: readonly ObservedCluster[]): readonly string[] {
-  const config = expectationsConfig.parse({ state_file: temporaryFile('state.json'), forget_after: '365d' });
+  const config = expectationsConfig.parse({ state_file: temporaryFile('state.json') });
   let missing: readonly string[] = [];
   for (const [day, state] of states.entries()) {
     const expectations = new Expectations({ config, writesStateFile: true, log: pino({ level: 'silent' }) });

@@ -7,7 +7,7 @@ test('a reload that changes state_file overwrites no file of a newer release', a
   const { app, config, stateFile } = await watchRack('dns');
   app.update();
   const [other, newer] = [temporaryFile('state.json'), '{"version":2}'];
-  const suffixes = ['', '.missed', '.verdict', '.history', '.seen'];
+  const suffixes = ['', '.verdict', '.history', '.seen'];
   for (const suffix of suffixes) writeFileSync(other + suffix, newer);
   writeFileSync(config, readFileSync(config, 'utf8').replace(stateFile, other));
   await app.reload();

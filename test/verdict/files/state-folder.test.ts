@@ -37,7 +37,7 @@ test.each([
 
 test.each(['{"cut', '{"version":2,"atMs":1,"entries":[],"spans":{}}'])('files with %s are kept', async (text) => {
   const folder = temporaryFolder();
-  const suffixes = ['', '.missed', '.verdict', '.seen', '.history', '.accept'];
+  const suffixes = ['', '.verdict', '.seen', '.history', '.accept'];
   for (const suffix of suffixes) writeFileSync(join(folder, `state${suffix}`), text);
   const evaluator = start(join(folder, 'state'));
   watch(evaluator)(lxd(), 2);
