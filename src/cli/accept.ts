@@ -17,11 +17,12 @@ import type { CliOptions } from './options.ts';
 export async function accept(options: CliOptions, first = '', second = ''): Promise<number> {
   const { config: file = '' } = options;
   const config = loadConfig(file, sources, insights);
-  const { state_file: stateFile } = config.expectations;
-  if (stateFile === undefined)
-    throw new Error(`${file}: expectations: state_file: is not set; set it, or list the things under "accepted"`);
   const configured = Object.keys(config.sources).filter((source) => config.sources[source]);
-  const installation = { configFile: file, stateFiles: stateFiles(stateFile), sources: configured };
+  const installation = {
+    configFile: file,
+    stateFiles: stateFiles(config.expectations.state_file),
+    sources: configured,
+  };
   try {
     return await dispatch(installation, config.expectations, options, [first, second]);
   } catch (error) {

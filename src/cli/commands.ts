@@ -115,7 +115,7 @@ const definitions = {
   accept: {
     help: 'accept (acknowledge) a known fault or missing objects, announce planned work, or list them',
     extraHelp:
-      'It needs expectations.state_file in the configuration. CHECK is the type of fault and THING is the affected object, as in the check and thing labels of the rackwatch_finding metric. For THING, you can also use the name shown in the web UI. You can omit CHECK if the object has only one fault. An accepted fault sends no notifications, as long as Prometheus scrapes rackwatch_finding. If the fault clears and comes back, it is still accepted, unless you used --until end. The acceptance does not apply while the fault is worse than when you accepted it.',
+      'CHECK is the type of fault and THING is the affected object, as in the check and thing labels of the rackwatch_finding metric. For THING, you can also use the name shown in the web UI. You can omit CHECK if the object has only one fault. An accepted fault sends no notifications, as long as Prometheus scrapes rackwatch_finding. If the fault clears and comes back, it is still accepted, unless you used --until end. The acceptance does not apply while the fault is worse than when you accepted it.',
     failureCondition:
       'the running rackwatch has not seen the fault in the last day, the name is ambiguous, or no missing object matches',
     optionNames: ['config', 'until', 'planned', 'revoke', 'name', 'kind', 'target', 'source', 'all'],

@@ -1,10 +1,8 @@
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { SERVICE_FOLDER } from '../config/state-location.ts';
 
 export const DEFAULT_CONFIG = 'rackwatch.yaml';
-
-/** Folder of the configuration in the Debian package, the systemd unit and the container. */
-export const SERVICE_FOLDER = '/etc/rackwatch';
 
 /** The configuration in the working directory, or else that of the service, whose folder this user may not enter. */
 export function findConfig(): string | undefined {

@@ -2,8 +2,9 @@ import { execFile, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, realpathSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { SERVICE_FOLDER } from '../config/state-location.ts';
 import { fetchUrl } from '../protocols/http/fetch.ts';
-import { DEFAULT_CONFIG, SERVICE_FOLDER } from './default-config.ts';
+import { DEFAULT_CONFIG } from './default-config.ts';
 
 /** The machine on which `init` and `configure` start services. */
 export interface Host {

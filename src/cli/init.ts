@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { type Config, parseListen } from '../config/schema.ts';
+import { SERVICE_FOLDER } from '../config/state-location.ts';
 import { isConfiguredFrom } from './configure/debian.ts';
 import { configureFolder, hasForeignAlerts } from './configure/folder.ts';
 import { describeJob } from './configure/instructions.ts';
@@ -8,7 +9,7 @@ import { describeProxy, readProxy } from './configure/proxy.ts';
 import { describeReceivers, listReceivers } from './configure/receivers.ts';
 import { describeSite } from './configure/site.ts';
 import { describeOutcomes } from './configure/written-files.ts';
-import { configOfInit, SERVICE_FOLDER } from './default-config.ts';
+import { configOfInit } from './default-config.ts';
 import { type Host, systemHost } from './host.ts';
 import { type Addition, listAdditions, listTestedAdditions, offerAdditions } from './init/additions.ts';
 import { findNewBmcs } from './init/ask-bmcs.ts';
@@ -25,7 +26,7 @@ import { sourcesIn } from './init/configured-sources.ts';
 import { discover, offerOvnKeys, preferAuthority, type Search, withoutLayers } from './init/discover.ts';
 import { expandAddressRange } from './init/discover-bmc.ts';
 import { discoverVswitches } from './init/discover-vswitches.ts';
-import { checkWritable, copyKeys, createSecretsFolder, prepareStateFile, saveConfig } from './init/files.ts';
+import { checkWritable, copyKeys, createSecretsFolder, saveConfig } from './init/files.ts';
 import { KeySetup } from './init/keys/index.ts';
 import { describeOpenListeners } from './init/listeners.ts';
 import { describeLogin } from './init/login.ts';
@@ -103,15 +104,11 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
   const old = before && (await offerUpdates(saved, discovery, firstSearch, prompt));
   const search = { ...firstSearch, old: sourcesIn(old) };
   discovery = await offerNewLayers(withoutLayers(discovery, old?.not_monitored ?? []), search, prompt, given, keys);
-  const needsStateFile = !old || (access.isNew && old.expectations.state_file === undefined);
-  const answered = {
-    ...(await askForNotifications(prompt, lookups, file, old, given.listen)),
-    ...(needsStateFile && { expectations: { state_file: prepareStateFile(folder) } }),
-  };
+  const answered = await askForNotifications(prompt, lookups, file, old, given.listen);
   const additions = old ? await offerAdditions(listAdditions(saved.read(), discovery), prompt) : [];
   // Newer questions come later, so that the answers of existing scripts keep their meaning.
   const wantsProbes = !old?.sources['probes'] && (await offerProbes(prompt));
-  const settings = await withWeeklyReport(answered, prompt, folder, old);
+  const settings = await withWeeklyReport(answered, prompt, old);
   discovery = await askForLogins({ ...discovery, wantsProbes }, search, prompt, given, keys);
   const vswitches = await offerVswitches(discovery, search, prompt);
   discovery = await askForServices(discovery, search, prompt, given.sites);
@@ -168,17 +165,12 @@ const offerProbes = (prompt: Prompt): Promise<boolean> =>
     'Yes: sources.probes is set.',
   );
 
-async function withWeeklyReport(settings: Settings, prompt: Prompt, folder: string, old?: Config): Promise<Settings> {
+async function withWeeklyReport(settings: Settings, prompt: Prompt, old?: Config): Promise<Settings> {
   const added = settings.notify && Object.values(settings.notify);
   const index = await offerWeeklyReport(prompt, added ?? old?.notify ?? []);
   if (index === undefined) return settings;
   const entry = { ...added?.[index], weekly_report: true };
-  const hasStateFile = (settings.expectations ?? old?.expectations)?.state_file !== undefined;
-  return {
-    ...settings,
-    notify: added?.with(index, entry) ?? { [index]: entry },
-    ...(!hasStateFile && { expectations: { state_file: prepareStateFile(folder) } }),
-  };
+  return { ...settings, notify: added?.with(index, entry) ?? { [index]: entry } };
 }
 
 async function askForLogins(

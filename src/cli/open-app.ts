@@ -21,7 +21,7 @@ export function openApp(configFile: string, options: Omit<AppOptions, 'sources' 
 export function pickSourcesAndStateFile(config: Config, names: readonly string[], configFile: string): Config {
   const pickedConfig = pickSources(config, names, configFile);
   const { expectations } = config;
-  if (names.length === 0 || expectations.state_file === undefined) return pickedConfig;
+  if (names.length === 0) return pickedConfig;
   return {
     ...pickedConfig,
     expectations: { ...expectations, state_file: partialStateFile(expectations.state_file, names) },

@@ -1,7 +1,8 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, delimiter, dirname, join, relative, resolve } from 'node:path';
+import { SERVICE_FOLDER } from '../config/state-location.ts';
 import { shellWord } from '../engine/shell-word.ts';
-import { configOfInit, DEFAULT_CONFIG, findConfig, LAUNCHER, SERVICE_FOLDER } from './default-config.ts';
+import { configOfInit, DEFAULT_CONFIG, findConfig, LAUNCHER } from './default-config.ts';
 
 /** sudo replaces the PATH of the user. */
 const foldersOfSudo = ['/usr/local/bin', '/usr/bin'];

@@ -6,9 +6,9 @@ const text = z.string().min(1);
 export const expectationsConfig = z
   .strictObject({
     state_file: text
-      .optional()
+      .default('state/state.json')
       .describe(
-        'File for the learned things, so that missing things are reported after a restart as well. Its directory must be writable.',
+        'Everything that rackwatch stores is in this file or next to it. The default is in `$STATE_DIRECTORY` if systemd sets that, in `/var/lib/rackwatch` for a configuration in `/etc/rackwatch`, and otherwise in `state/` next to the configuration.',
       ),
     expected: z
       .array(z.strictObject({ source: text, target: text, kind: text, name: text }))

@@ -13,6 +13,7 @@ import { inspectFiles, inspectHosts } from './inspect.ts';
 import { ConfigError, formatProblems, type Problem, readYaml, validate } from './problems.ts';
 import { type Config, configSchema } from './schema.ts';
 import { expandShortForms } from './short-forms.ts';
+import { defaultStateFile } from './state-location.ts';
 
 /** Reads and validates a configuration file. @throws ConfigError */
 export const loadConfig = (file: string, sources: readonly AnySource[], insights: readonly AnyInsight[] = []): Config =>
@@ -24,7 +25,10 @@ function readConfigFile(file: string, sources: readonly AnySource[], insights: r
   const yaml = readYaml(text, file);
   const schema = configSchema(sources, insights);
   const value = resolvePaths(expandShortForms(schema, yaml.value), dirname(file));
-  const config: Config = { ...validate(schema, yaml, value), file: resolve(file) };
+  const valid = validate(schema, yaml, value);
+  const { state_file = defaultStateFile(file) } =
+    (value as { expectations?: { state_file?: string } }).expectations ?? {};
+  const config: Config = { ...valid, expectations: { ...valid.expectations, state_file }, file: resolve(file) };
   return { config, value, yaml };
 }
 

@@ -30,7 +30,7 @@ export function parseListen(text: string): string {
 }
 
 export function configSchema(sources: readonly AnySource[], insights: readonly AnyInsight[] = []) {
-  const schema = z.strictObject({
+  return z.strictObject({
     listen: listenAddress
       .default('127.0.0.1:9947')
       .describe(
@@ -74,7 +74,7 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
       .boolean()
       .default(false)
       .describe(
-        'Show buttons in the web UI that accept a fault and announce planned work. It also needs `basic_auth_users` in the web configuration, and `expectations.state_file`.',
+        'Show buttons in the web UI that accept a fault and announce planned work. It also needs `basic_auth_users` in the web configuration.',
       ),
     web_config_file: z
       .string()
@@ -137,12 +137,6 @@ export function configSchema(sources: readonly AnySource[], insights: readonly A
       .strictObject(Object.fromEntries(insights.map((insight) => [insight.name, insightSchema(insight)] as const)))
       .prefault({})
       .describe('Metrics derived from several sources. Disable one with `name: false`.'),
-  });
-  return schema.superRefine(({ expectations, notify }, context) => {
-    const index = notify.findIndex((entry) => entry.weekly_report);
-    if (index < 0 || expectations.state_file !== undefined) return;
-    const message = 'needs expectations.state_file, beside which rackwatch keeps the data of the week';
-    context.addIssue({ code: 'custom', path: ['notify', index, 'weekly_report'], message });
   });
 }
 

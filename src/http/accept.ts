@@ -11,7 +11,6 @@ import { type FormRefusal, refuseForm } from './refuse-form.ts';
 function findDisabled({ config }: App, requiresLogin: boolean): string | undefined {
   if (!config.accept_by_http) return 'Accepting by HTTP is disabled: set accept_by_http.';
   if (!requiresLogin) return 'Accepting by HTTP needs a login: set basic_auth_users in the web configuration.';
-  if (config.expectations.state_file === undefined) return 'Accepting needs expectations.state_file.';
   return undefined;
 }
 
@@ -26,7 +25,7 @@ const outdatedForm: FormRefusal = {
 function apply(app: App, form: URLSearchParams): Confirmation | FormRefusal {
   const change = readForm(app, form);
   if (typeof change !== 'function') return change;
-  const stateFile = app.config.expectations.state_file ?? '';
+  const stateFile = app.config.expectations.state_file;
   const folder = dirname(stateFile);
   try {
     return change(stateFile);

@@ -80,7 +80,7 @@ const MAX_WAIT_MS = 10 * MINUTE_MS;
 /** Undefined while the first reads are running, and for a week before the first one of the archive. */
 export function weeklyDigest(records: Records, week: Week): Digest | undefined {
   const { archive, latest } = records;
-  const firstMs = archive?.fromMs;
+  const firstMs = archive.fromMs;
   const isReading = latest?.findings.some(
     ({ awaitsFirstRead, sinceMs }) => awaitsFirstRead && latest.input.nowMs - sinceMs < MAX_WAIT_MS,
   );
@@ -111,10 +111,9 @@ const elapsedMs = (report: Report): number => overlapMs(report, { fromMs: 0, toM
 const MOST = 0.95;
 
 function describeOutages(report: Report, count: number): string {
-  const { hasArchive, incidents, monitoredMs, outageMs } = report;
+  const { incidents, monitoredMs, outageMs } = report;
   if (count === 1) return `One outage of ${formatDuration(outageMs)}`;
   if (count > 1) return `${capitalized(countInWords(count, 'outage'))}, ${formatDuration(outageMs)} in all`;
-  if (!hasArchive) return 'No outage is on record';
   if (monitoredMs === 0)
     return report.uptime.length + incidents.length > 0 ? 'No outage is on record' : 'Nothing was recorded';
   // Lost requests are no outage, and 0.7.0 has recorded no incident for an accepted one.
@@ -125,8 +124,7 @@ function describeOutages(report: Report, count: number): string {
 }
 
 function describeCoverage(report: Report): string {
-  const { hasArchive, monitoredMs } = report;
-  if (!hasArchive) return 'without expectations.state_file, only the incidents since the start are kept';
+  const { monitoredMs } = report;
   const [hours, all] = [monitoredMs, elapsedMs(report)].map((ms) => Math.floor(ms / HOUR_MS)) as [number, number];
   if (hours === 0) return monitoredMs === 0 ? 'not monitored' : `monitored for ${formatDuration(monitoredMs)}`;
   return `monitored for ${hours === all ? 'all' : `${hours} of`} ${plural(all, 'hour')}`;

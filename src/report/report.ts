@@ -1,5 +1,5 @@
 import { addDays, coveredMs, lastDays, type Period } from '../archive/calendar.ts';
-import { keyOfSubject, MONITORING, type Subject, sumTimes, type Times, UptimeByDay } from '../archive/uptime.ts';
+import { keyOfSubject, MONITORING, type Subject, sumTimes, type Times, type UptimeByDay } from '../archive/uptime.ts';
 import { hasLoneProject } from '../checks/framework/lone-project.ts';
 import { listProbeTitles } from '../checks/probes/titles.ts';
 import { DAY_MS } from '../engine/units.ts';
@@ -46,7 +46,6 @@ export interface Report extends Period {
   /** Absent for the last seven days. */
   readonly week: Week | undefined;
   readonly atMs: number;
-  readonly hasArchive: boolean;
   readonly probeTitles: ReadonlyMap<string, string>;
   /** Whether its words omit the project `default`. */
   readonly hasLoneProject: boolean;
@@ -127,7 +126,6 @@ function readPresent({ archive, usage }: Sources, result: LatestResult) {
   const countedIds = new Set(counted.map(({ id }) => id));
   return {
     atMs: nowMs,
-    hasArchive: archive !== undefined,
     instanceNames: new Set(knownInstances(facts)?.map(instanceName)),
     probeTitles: listProbeTitles(result.input),
     hasLoneProject: hasLoneProject(result.input),
@@ -153,8 +151,7 @@ function readPast(records: Sources, period: Period, present: Present) {
   const { archive } = records;
   const nowMs = present.atMs;
   const before = { fromMs: addDays(period.fromMs, -7), toMs: period.fromMs };
-  const uptimeOf = (days: Period, all: readonly LogEntry[]) =>
-    archive ? addDowntime(archive.uptime.read(days), all) : new UptimeByDay(days);
+  const uptimeOf = (days: Period, all: readonly LogEntry[]) => addDowntime(archive.uptime.read(days), all);
   const entries = records.entries(period);
   const uptime = uptimeOf(period, entries);
   const isWithin = ({ fromMs, toMs }: Period) => fromMs < period.toMs && toMs >= period.fromMs;
@@ -212,7 +209,7 @@ function totalsOf(uptime: UptimeByDay): Totals {
   return { instances: of('instance'), probes: of('probe') };
 }
 
-function energyOf(archive: Archive | undefined, { fromMs, toMs }: Period): Report['energy'] {
-  const [power] = archive?.values.read([['totalPower', WHOLE]], { fromMs, stepMs: toMs - fromMs, steps: 1 }) ?? [];
+function energyOf(archive: Archive, { fromMs, toMs }: Period): Report['energy'] {
+  const [power] = archive.values.read([['totalPower', WHOLE]], { fromMs, stepMs: toMs - fromMs, steps: 1 });
   return power?.knownMs ? { wattHours: Math.round(power.integral), measuredMs: power.knownMs } : undefined;
 }

@@ -62,14 +62,13 @@ export const sectionsOf = (report: Report) => ({
   certificates: certificateSection(report),
 });
 
-function describeOtherSpaces({ filling, hasArchive, notFilling: { steady, tooNew } }: Report): string {
-  if (!hasArchive) return 'Forecasts need expectations.state_file.';
+function describeOtherSpaces({ filling, notFilling: { steady, tooNew } }: Report): string {
   const ofSteady = `No steady growth fills any ${filling.length + tooNew > 0 ? 'other ' : ''}measured pool or volume within a year.`;
   const ofNew = `${tooNew === 1 ? '1 pool or volume has' : `${tooNew} pools and volumes have`} too little history for a forecast.`;
   return [tooNew > 0 && ofNew, steady > 0 && ofSteady].filter(Boolean).join(' ');
 }
 
-function uptimeSection({ hasArchive, outageMs, uptime }: Report) {
+function uptimeSection({ outageMs, uptime }: Report) {
   const rows = uptime.filter(({ times }) => times.down > 0);
   const rest = uptime.slice(rows.length);
   const others = [...Map.groupBy(rest, ({ kind }) => kind)].map(([kind, { length }]) =>
@@ -77,7 +76,6 @@ function uptimeSection({ hasArchive, outageMs, uptime }: Report) {
   );
   const noData = describeNoData(rest.map(({ noDataMs }) => noDataMs));
   const notes = [
-    !hasArchive && 'Uptime needs expectations.state_file.',
     others.length > 0 && `${enumerate(others)} had 100 %${noData && `, with ${noData}`}.`,
     rows.some(({ times }) => times.down >= outageMs + MINUTE_MS) &&
       'Downtime also includes faults that are no outage, such as accepted ones.',

@@ -102,14 +102,10 @@ export function listSpaces(facts: FactsView, usage: Usage): readonly Space[] {
 const forecastGrid = (nowMs: number): Grid => gridUntil({ steps: 24 * FORECAST_DAYS, stepMs: HOUR_MS }, nowMs);
 
 /** The first to be full comes first. */
-export function listOutlooks(
-  archive: Archive | undefined,
-  spaces: readonly Space[],
-  nowMs: number,
-): readonly Outlook[] {
+export function listOutlooks(archive: Archive, spaces: readonly Space[], nowMs: number): readonly Outlook[] {
   const limited = spaces.filter(({ isUpperBound, sizeBytes }) => sizeBytes && !isUpperBound);
   const wanted = limited.flatMap(({ id, kind }) => measures[kind].map((measure): SeriesId => [measure, id]));
-  const means = archive?.values.read(wanted, forecastGrid(nowMs)) ?? [];
+  const means = archive.values.read(wanted, forecastGrid(nowMs));
   let next = 0;
   const outlooks = limited.map((space): Outlook => {
     const { kind, sizeBytes = 0, usedBytes } = space;
@@ -136,17 +132,17 @@ export type WithGrowth<S extends Space> = S & { readonly growthBytes: number | u
 
 /** Compares the last 24 hours of a week with those before it, so that a nightly pattern has no effect. */
 export function addGrowth<S extends Space>(
-  archive: Archive | undefined,
+  archive: Archive,
   spaces: readonly S[],
   { toMs }: Pick<Period, 'toMs'>,
 ): readonly WithGrowth<S>[] {
-  const means = archive?.values.read(spaces.map(seriesOfSpace), {
+  const means = archive.values.read(spaces.map(seriesOfSpace), {
     fromMs: toMs - 8 * DAY_MS,
     stepMs: DAY_MS,
     steps: 8,
   });
   return spaces.map((space, index) => {
-    const days = means?.[index]?.toTrace().values;
+    const days = means[index]?.toTrace().values;
     const growthBytes = Math.round((days?.[7] ?? Number.NaN) - (days?.[0] ?? Number.NaN));
     return { ...space, growthBytes: Number.isNaN(growthBytes) ? undefined : growthBytes };
   });

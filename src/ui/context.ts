@@ -9,7 +9,7 @@ import type { SystemEvent } from '../model/events/event.ts';
 import { isSingleServer } from '../model/members/cluster-size.ts';
 import { listServerNames } from '../model/members/server-names.ts';
 import { formatDuration } from '../usage/format.ts';
-import { isInMemory, type RangeName, ranges } from '../usage/ring.ts';
+import { type RangeName, ranges } from '../usage/ring.ts';
 import type { Usage } from '../usage/usage.ts';
 import type { HistoryScope, Span } from '../verdict/history/history.ts';
 import type { LastKnown } from '../verdict/incidents/states/last-known.ts';
@@ -161,12 +161,8 @@ export function reachesChosenTime(visit: Visit, range: RangeName): boolean {
   return (chosenTimeOf(visit) ?? endMs) >= gridUntil(ranges[range], endMs).fromMs;
 }
 
-/**
- * The range grows until it has the chosen time, so that a link still works on the next day. Without an archive, the day
- * stands in for the longer ranges.
- */
+/** The range grows until it has the chosen time, so that a link still works on the next day. */
 export function rangeOf(visit: Visit): RangeName {
   const wanted = rangeNames.find((name) => name === visit.query.get('range')) ?? 'hour';
-  const range = rangeNames.slice(rangeNames.indexOf(wanted)).find((name) => reachesChosenTime(visit, name)) ?? wanted;
-  return isInMemory(range) || visit.app.evaluator.records.archive ? range : 'day';
+  return rangeNames.slice(rangeNames.indexOf(wanted)).find((name) => reachesChosenTime(visit, name)) ?? wanted;
 }

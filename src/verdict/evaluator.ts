@@ -58,7 +58,6 @@ export class Evaluator {
   readonly #established = this.memoryOf(establishedStore.source, establishedStore.target);
   readonly #completed = new WeakMap<FactsView, FactsView>();
   readonly #folder: StateFolder;
-  readonly #writesStateFile: boolean;
   readonly #log: Logger;
   #settings: EvaluatorSettings;
   #settingMemory: SettingMemory;
@@ -69,9 +68,8 @@ export class Evaluator {
   constructor(settings: EvaluatorSettings, options: StateFolderOptions) {
     this.#settings = settings;
     this.#settingMemory = new SettingMemory(this.memoryOf, settings.clusterValues);
-    this.#writesStateFile = options.writesStateFile;
     this.#log = options.log;
-    this.records = new Records(options.log);
+    this.records = new Records(settings.expectations.state_file, options.log);
     this.#folder = new StateFolder(settings.expectations, this.records, options);
     this.weeklyReport = this.#folder.weeklyReport;
     this.rebootAnswers = new RebootAnswers(options.clock);
@@ -162,7 +160,7 @@ export class Evaluator {
     });
     this.#state = state;
     this.#latest = evaluation;
-    for (const change of outageChanges) this.#log.debug(change, 'outage changed');
+    for (const change of outageChanges) this.#log.info(change, 'outage changed');
     this.#save(state, { ...evaluation, views }, previousFindingsOf(before));
     return evaluation;
   }
@@ -176,7 +174,7 @@ export class Evaluator {
       if (stored) this.#stores.verdictFile.update(state_file, stored);
     }
     const events = this.#stores.events.update(factsView(views), findingsOf(verdict), input.nowMs);
-    this.records.add({ ...result, events }, this.#writesStateFile ? state_file : undefined, previousFindings);
+    this.records.add({ ...result, events }, state_file, previousFindings);
     if (this.#stores.isWriter) this.#listForCommands(result);
   }
 

@@ -8,7 +8,7 @@ import { describeError } from '../engine/errors.ts';
 import type { TargetView } from '../engine/target.ts';
 import type { SystemEvent } from '../model/events/event.ts';
 import type { Measure } from '../usage/measures.ts';
-import { isInMemory, type RangeName, type Trace } from '../usage/ring.ts';
+import type { RangeName, Trace } from '../usage/ring.ts';
 import { Usage } from '../usage/usage.ts';
 import { Archive } from './history/archive.ts';
 import { addDowntime } from './history/downtime.ts';
@@ -43,6 +43,9 @@ export interface LatestResult extends Omit<Result, 'views'> {
   readonly states: States;
 }
 
+/** Only the writer stores the past. A follower shows what the writer stores. A command leaves the stored history alone. */
+type Role = 'writer' | 'follower' | 'command';
+
 /** The last result, and what is kept of the earlier ones. Apart from single samples, the pages read nothing else. */
 export class Records {
   history = new VerdictHistory();
@@ -50,40 +53,37 @@ export class Records {
   /** Undefined before the first read. */
   latest: LatestResult | undefined;
   lastKnown: LastKnown = {};
-  /** Undefined without a state file. */
-  archive: Archive | undefined;
+  archive: Archive;
   readonly #log: Logger;
   #file: HistoryFile;
   readonly #intervals = new Intervals();
-  #stateFile: string | undefined;
-  #isFollower = false;
+  #stateFile: string;
+  #role: Role = 'command';
   #needsRestore = true;
 
-  constructor(log: Logger) {
+  constructor(stateFile: string, log: Logger) {
+    this.#stateFile = stateFile;
+    this.archive = new Archive(stateFile, this.usage, log);
     this.#log = log;
     this.#file = new HistoryFile(log);
   }
 
   get failures(): Pick<HistoryFile['failures'], 'messages' | 'retry'> {
     const retry = () => {
-      if (!this.#isFollower) this.#file.failures.retry();
-      this.archive?.retry();
+      if (this.#role === 'writer') this.#file.failures.retry();
+      this.archive.retry();
     };
-    return { messages: [...this.#file.failures.messages, ...(this.archive?.failures.messages ?? [])], retry };
+    return { messages: [...this.#file.failures.messages, ...this.archive.failures.messages], retry };
   }
 
-  /**
-   * Continues the stored history with the next result.
-   * @param isFollower whether another process records the past. This one then only shows it, or it would count twice.
-   */
-  reopen(isFollower: boolean): void {
-    if (isFollower || this.#isFollower) {
-      this.#stateFile = undefined;
-      this.archive = undefined;
+  /** Continues the stored history with the next result. */
+  reopen(role: Role): void {
+    if (role !== this.#role) {
+      this.archive = new Archive(this.#stateFile, this.usage, this.#log);
       this.#intervals.interrupt();
     }
     this.#file = new HistoryFile(this.#log);
-    this.#isFollower = isFollower;
+    this.#role = role;
     this.#needsRestore = true;
   }
 
@@ -91,49 +91,45 @@ export class Records {
    * @param stateFile the history and the archive are stored beside it
    * @param previous the findings before this result
    */
-  add(result: Result, stateFile: string | undefined, previous?: readonly DatedFinding[]): void {
+  add(result: Result, stateFile: string, previous?: readonly DatedFinding[]): void {
     const { input, verdict, views } = result;
     const { nowMs } = input;
-    if (this.#isFollower && stateFile !== undefined) this.#follow(stateFile);
-    else if (stateFile !== this.#stateFile || this.#needsRestore) this.#moveTo(stateFile, previous);
+    const isWriter = this.#role === 'writer';
+    if (stateFile !== this.#stateFile) this.#moveTo(stateFile);
+    this.#readHistory(previous);
     this.#attempt('usage', () => {
-      if (!this.#isFollower) this.archive?.values.advance(nowMs, this.#intervals.isContinuous(nowMs));
+      if (isWriter) this.archive.values.advance(nowMs, this.#intervals.isContinuous(nowMs));
       this.usage.record(views, nowMs);
     });
     if (!this.latest)
-      this.#attempt(
-        'uptime',
-        () => this.archive && this.#intervals.restore(this.archive.uptime.read(lastDays(2, nowMs))),
-      );
+      this.#attempt('uptime', () => this.#intervals.restore(this.archive.uptime.read(lastDays(2, nowMs))));
     const latest = this.#setLatest(result);
     this.lastKnown = updateLastKnown(this.lastKnown, input, () => this.#lastReadMs(latest));
     const held = this.#intervals.observations;
     const interval = this.#intervals.next(verdict.availability, nowMs);
-    if (this.#isFollower) return;
-    this.history.add(verdict, interval);
-    this.archive?.uptime.add(interval, held);
-    this.archive?.incidents.add(this.history.ended);
-    if (stateFile !== undefined) this.#file.update(stateFile, this.history.toPast(nowMs));
+    if (this.#role !== 'follower') this.history.add(verdict, interval);
+    if (!isWriter) return;
+    this.archive.uptime.add(interval, held);
+    this.archive.incidents.add(this.history.ended);
+    this.#file.update(stateFile, this.history.toPast(nowMs));
   }
 
   /** Undefined if the value has not been reported recently. */
   trace(measure: Measure, id: string, range: RangeName, nowMs: number): Trace | undefined {
-    if (this.archive) return this.archive.values.trace(measure, id, range, nowMs);
-    return isInMemory(range) ? this.usage.trace(measure, id, range, nowMs) : undefined;
+    return this.archive.values.trace(measure, id, range, nowMs);
   }
 
   /** The incidents that have lasted within a period, the newest first. */
   entries(period: Period, isWanted: (entry: LogEntry) => boolean = () => true): readonly LogEntry[] {
     return mergeEntries(
       this.history.entries,
-      this.archive?.incidents.read(period) ?? [],
+      this.archive.incidents.read(period),
       (entry) => hasLastedIn(entry, period) && isWanted(entry),
     );
   }
 
-  /** The days that the pages show. Undefined without a state file. */
-  uptime(subjects: readonly Subject[], nowMs: number): UptimeByDay | undefined {
-    if (!this.archive) return undefined;
+  /** The days that the pages show. */
+  uptime(subjects: readonly Subject[], nowMs: number): UptimeByDay {
     const keys = new Set(subjects.map(keyOfSubject));
     const isWanted = (subject: Subject) => keys.has(keyOfSubject(subject));
     const entries = this.entries(lastDays(UPTIME_DAYS, nowMs), ({ affected = [] }) =>
@@ -143,7 +139,7 @@ export class Records {
   }
 
   followClock(stepMs: number): void {
-    this.archive?.flush();
+    this.archive.flush();
     this.#intervals.interrupt();
     this.history.followClock(stepMs);
     this.usage.interrupt();
@@ -151,26 +147,29 @@ export class Records {
   }
 
   close(): void {
-    this.archive?.flush();
-    if (this.latest && this.#stateFile !== undefined)
-      this.#file.write(this.#stateFile, this.history.toPast(this.latest.input.nowMs));
+    this.archive.flush();
+    if (this.latest) this.#file.write(this.#stateFile, this.history.toPast(this.latest.input.nowMs));
   }
 
-  #moveTo(stateFile: string | undefined, findings?: readonly DatedFinding[]): void {
-    const past = stateFile === undefined ? undefined : this.#file.read(stateFile);
-    if (past && this.#needsRestore) this.#restore(past, findings);
-    this.#needsRestore = false;
-    if (stateFile === this.#stateFile) return;
-    this.archive?.flush();
-    this.archive = stateFile === undefined ? undefined : new Archive(stateFile, this.usage, this.#log);
+  #moveTo(stateFile: string): void {
+    this.archive.flush();
+    this.archive = new Archive(stateFile, this.usage, this.#log);
     this.#stateFile = stateFile;
   }
 
-  #follow(stateFile: string): void {
-    const past = this.#file.readIfChanged(stateFile);
-    if (past) this.#restore(past);
+  #readHistory(findings?: readonly DatedFinding[]): void {
+    if (this.#role === 'follower') this.#follow();
+    const past = this.#role === 'writer' && this.#needsRestore && this.#file.read(this.#stateFile);
+    if (past) this.#restore(past, findings);
+    this.#needsRestore = false;
+  }
+
+  #follow(): void {
+    const past = this.#file.readIfChanged(this.#stateFile);
+    if (!past) return;
+    this.#restore(past);
     // The caches of the archive do not notice the records of another process.
-    if (past || !this.archive) this.archive = new Archive(stateFile, this.usage, this.#log);
+    this.archive = new Archive(this.#stateFile, this.usage, this.#log);
   }
 
   #restore(past: Past, findings?: readonly DatedFinding[]): void {
@@ -190,7 +189,7 @@ export class Records {
 
   /** The finding is too young if rackwatch was off at the start of the outage, and the archive has quarters of an hour. */
   #lastReadMs({ findings, input: { nowMs } }: LatestResult): number {
-    const monitored = this.#attempt('uptime', () => this.archive?.uptime.recent(nowMs, []).monitored.at(-1));
+    const monitored = this.#attempt('uptime', () => this.archive.uptime.recent(nowMs, []).monitored.at(-1));
     return Math.min(monitored?.toMs ?? nowMs, findings.find(({ silence }) => silence)?.sinceMs ?? nowMs);
   }
 

@@ -90,12 +90,6 @@ test('an unknown name is an error', async () => {
   expect(output).toContain('no missing thing matches');
 });
 
-test('the error without a state file explains the remedy', async () => {
-  writeFileSync(config, oneSource);
-  expect(await accept('--all')).toBe(1);
-  expect(output).toContain('state_file');
-});
-
 test('accepts a finding by check and thing until a date', async () => {
   expect(await accept('BmcPsuFailed', 'supply.a.PS1', '--until', '2999-01-31')).toBe(0);
   const untilMs = new Date('2999-01-31T23:59:59').getTime();

@@ -8,6 +8,7 @@ import { gauge } from '../../src/engine/metric.ts';
 import { defineSource } from '../../src/engine/source.ts';
 import { Secret } from '../../src/protocols/secret.ts';
 import { fakeProfile } from '../support/fakes/profile.ts';
+import { temporaryFile } from '../support/temporary.ts';
 
 interface FakeFacts {
   readonly things: number;
@@ -103,7 +104,7 @@ export function appOf(options: Options = {}): App {
       not_monitored: [],
       members: {},
       limits: {},
-      expectations: { expected: [], accepted: [] },
+      expectations: { state_file: temporaryFile('state.json'), expected: [], accepted: [] },
       insights: {},
     },
     sources: [fake],

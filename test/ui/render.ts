@@ -15,6 +15,7 @@ import { computeVerdict, type Verdict } from '../../src/verdict/incidents/verdic
 import { type LatestResult, Records } from '../../src/verdict/records.ts';
 import { inputOf } from '../checks/judging.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
+import { temporaryFile } from '../support/temporary.ts';
 
 export interface Given {
   readonly verdict?: Verdict;
@@ -35,11 +36,16 @@ export function findRoute(path: string): { readonly view: View; readonly params:
   throw new Error(`there is no page ${path}`);
 }
 
+/** Nothing writes it. */
+const stateFile = temporaryFile('state.json');
+
+export const createRecords = () => new Records(stateFile, createLogger('silent'));
+
 /** The content of a page for a cluster with these facts. */
 export function renderAt(url: string, observed: ObservedCluster, given: Given = {}): string {
   const input = inputOf(observed, given.input);
-  const { records = new Records(createLogger('silent')), verdict = computeVerdict(input) } = given;
-  records.add({ input, verdict, views: given.targets ?? [], events: given.events ?? [] }, undefined);
+  const { records = createRecords(), verdict = computeVerdict(input) } = given;
+  records.add({ input, verdict, views: given.targets ?? [], events: given.events ?? [] }, stateFile);
   return renderRecords(url, records, given);
 }
 

@@ -1,12 +1,10 @@
 import { expect, test } from 'vitest';
-import { createLogger } from '../../src/telemetry/logger.ts';
 import { views } from '../../src/ui/routes.ts';
 import { cpuTitle } from '../../src/ui/tables/servers.tsx';
 import { computeVerdict } from '../../src/verdict/incidents/verdict.ts';
-import { Records } from '../../src/verdict/records.ts';
 import { inputOf } from '../checks/judging.ts';
 import { host } from '../sources/node/hosts.ts';
-import { linksOf, renderAt, rowsOf, textOf } from './render.ts';
+import { createRecords, linksOf, renderAt, rowsOf, textOf } from './render.ts';
 
 const instance = (name: string, more: object = {}) => ({
   ...{ project: 'p', name, kind: 'container', member: 'a', state: 'running', lastPowerRunning: true },
@@ -89,7 +87,7 @@ test('an accepted dead backend does not look healthy', () => {
 });
 
 test('an outage of one second has a visible width, and is drawn over its neighbours', () => {
-  const records = new Records(createLogger('silent'));
+  const records = createRecords();
   const spans = [
     { state: 'ok', fromMs: 0 },
     { state: 'broken', fromMs: 1_000_000 },

@@ -8,8 +8,9 @@ import { Evaluator } from '../../src/verdict/evaluator.ts';
 import type { Verdict } from '../../src/verdict/incidents/verdict.ts';
 import type { EvaluatorSettings } from '../../src/verdict/settings.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
+import { temporaryFile } from '../support/temporary.ts';
 
-/** The evaluator of a `serve` that has just started. */
+/** The evaluator of a `serve` that has just started. It only writes to a file that the test names, which saves time. */
 export const start = (
   stateFile?: string,
   log: Logger = pino({ level: 'silent' }),
@@ -20,14 +21,14 @@ export const start = (
   new Evaluator(
     {
       insights: insights.map((insight) => ({ insight, config: insight.configSchema?.parse({}) ?? {} })),
-      expectations: expectationsConfig.parse(stateFile === undefined ? {} : { state_file: stateFile }),
+      expectations: expectationsConfig.parse({ state_file: stateFile ?? temporaryFile('state.json') }),
       limits,
       clusterValues,
       notMonitored: [],
       digests: Object.fromEntries(sourceNames.map((name) => [name, ''])),
       profiles: new Map(sources.map(({ name, profile }) => [name, profile])),
     } as EvaluatorSettings,
-    { log, writesStateFile: true },
+    { log, writesStateFile: stateFile !== undefined },
   );
 
 /** Targets as the program has them after a cycle. Before the first one they are pending. */

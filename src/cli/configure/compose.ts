@@ -1,8 +1,8 @@
-import { statSync } from 'node:fs';
+import { existsSync, lchownSync, mkdirSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
 import { parse } from 'yaml';
 import type { Config } from '../../config/schema.ts';
-import { SERVICE_FOLDER } from '../default-config.ts';
+import { SERVICE_FOLDER, SERVICE_STATE_FOLDER, STATE_FOLDER } from '../../config/state-location.ts';
 import { listMounts } from './mounts.ts';
 import { MALLOC_SETTING, NODE_FLAGS } from './node-flags.ts';
 import { packageFolder, readShipped, toYamlFile } from './shipped.ts';
@@ -70,6 +70,15 @@ export function renderCompose(input: ComposeInput): GeneratedFile {
   return { path: 'compose.yaml', text: toYamlFile({ services, volumes }) };
 }
 
+/** The container can't create the folder that it mounts. It runs as the owner of the configuration. */
+export function createStateFolder(file: string): void {
+  const folder = join(dirname(file), STATE_FOLDER);
+  if (!runsRackwatch(file) || listMounts(file).stateFolder !== undefined || existsSync(folder)) return;
+  mkdirSync(folder, { mode: 0o700 });
+  const { gid, uid } = statSync(file);
+  if (process.getuid?.() === 0) lchownSync(folder, uid, gid);
+}
+
 function rackwatchService({ config, file, site }: ComposeInput): object {
   const { gid, uid } = statSync(file);
   const bind = (source: string, target: string, isWritable = false) => ({
@@ -82,6 +91,8 @@ function rackwatchService({ config, file, site }: ComposeInput): object {
   const mount = (path: string, isWritable = false) =>
     isAbsolute(path) ? bind(path, path, isWritable) : bind(`./${path}`, join(SERVICE_FOLDER, path), isWritable);
   const { groups, paths, stateFolder, variables } = listMounts(file);
+  const state =
+    stateFolder === undefined ? bind(`./${STATE_FOLDER}`, SERVICE_STATE_FOLDER, true) : mount(stateFolder, true);
   // The container has UTC, but messages and the weekly report need the time of this host.
   const { timeZone = 'UTC' } = new Intl.DateTimeFormat().resolvedOptions();
   const environment = [...variables, `TZ=${timeZone}`, MALLOC_SETTING];
@@ -96,7 +107,7 @@ function rackwatchService({ config, file, site }: ComposeInput): object {
     volumes: [
       bind(packageFolder, '/app'),
       bind('.', SERVICE_FOLDER, stateFolder === '.'),
-      ...(stateFolder === undefined || stateFolder === '.' ? [] : [mount(stateFolder, true)]),
+      ...(stateFolder === '.' ? [] : [state]),
       ...paths.filter((path) => path !== stateFolder).map((path) => mount(path)),
     ],
     healthcheck: { test: ['CMD', 'node', '/app/dist/healthy.js', site.address] },

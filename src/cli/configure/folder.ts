@@ -4,7 +4,7 @@ import type { Config } from '../../config/schema.ts';
 import { preparePasswords } from '../create-logins.ts';
 import { ownLabel, renderAdditions } from './additions.ts';
 import { renderAlertmanager } from './alertmanager.ts';
-import { renderCompose } from './compose.ts';
+import { createStateFolder, renderCompose } from './compose.ts';
 import { isDashboard, renderGrafana, renderGrafanaAccess } from './grafana.ts';
 import { lacksGrafanaPasswords } from './login-obstacles.ts';
 import { planComposeLogins } from './plan-logins.ts';
@@ -67,6 +67,7 @@ export function configureFolder(configFile: string, config: Config, isShared = f
     renderCompose({ file, config, site, group }),
   ];
   const outcomes = writeFiles(files, destination);
+  createStateFolder(file);
   recordOutcomes(config, file, outcomes);
   return { folder, outcomes, notes: isShared ? [] : logins.notes };
 }

@@ -1,7 +1,7 @@
 import { basename, dirname, join, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
+import { SERVICE_FOLDER } from '../../config/state-location.ts';
 import { shellWord } from '../../engine/shell-word.ts';
-import { SERVICE_FOLDER } from '../default-config.ts';
 import { sudo, suggestCommand } from '../suggest-command.ts';
 import { ADDITIONS_FILE, ADDITIONS_FOLDER } from './additions.ts';
 import { runsRackwatch } from './compose.ts';

@@ -2,12 +2,12 @@ import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
+import { SERVICE_FOLDER } from '../../config/state-location.ts';
 import { describeError } from '../../engine/errors.ts';
 import { findLocalSocket } from '../../protocols/lxd/sockets.ts';
 import { normalizeFingerprint } from '../../protocols/tls/fingerprint.ts';
 import { shakeHands } from '../../protocols/tls/handshake.ts';
 import { readIdentity } from '../../protocols/tls/identity.ts';
-import { SERVICE_FOLDER } from '../default-config.ts';
 import type { CliOptions } from '../options.ts';
 import {
   type ConfiguredAccess,

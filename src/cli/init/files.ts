@@ -7,7 +7,6 @@ import { expandShortForms } from '../../config/short-forms.ts';
 import { insights } from '../../insights/index.ts';
 import { readText } from '../../protocols/text-file.ts';
 import { sources } from '../../sources/index.ts';
-import { SERVICE_FOLDER } from '../default-config.ts';
 import { replaceFile } from '../replace-file.ts';
 import { copiesIn, type OvnKeys, ovnKeyNames, ovnKeyParts } from './ovn-keys.ts';
 import type { Discovery } from './render.ts';
@@ -95,13 +94,6 @@ export function saveSecret(folder: string, name: string, value: string): string 
     createKeyFile(join(folder, path), `${value}\n`);
     return path;
   }
-}
-
-/** The service can only write to /var/lib/rackwatch. @returns the value of `state_file` */
-export function prepareStateFile(folder: string): string {
-  if (folder === SERVICE_FOLDER) return '/var/lib/rackwatch/state.json';
-  mkdirSync(join(folder, 'state'), { recursive: true });
-  return 'state/state.json';
 }
 
 /** Throws if the file cannot be written. Called before the first question to the user. */

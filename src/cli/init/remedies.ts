@@ -1,7 +1,7 @@
 import { join } from 'node:path';
+import { SERVICE_FOLDER } from '../../config/state-location.ts';
 import { bracketIPv6 } from '../../engine/brackets.ts';
 import { shellWord } from '../../engine/shell-word.ts';
-import { SERVICE_FOLDER } from '../default-config.ts';
 import { sudo } from '../suggest-command.ts';
 import { MANAGER_PORT } from './discover-ceph.ts';
 import type { FoundLxd } from './discover-lxd.ts';

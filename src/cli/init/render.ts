@@ -91,7 +91,6 @@ export interface Settings {
   /** A new list, or additional keys for existing entries by their index. */
   readonly notify?: readonly object[] | Readonly<Record<number, object>>;
   readonly proxy?: ProxySettings;
-  readonly expectations?: { readonly state_file: string };
 }
 
 /** Renders a valid configuration with comments on what to check or add. */

@@ -1,8 +1,9 @@
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { SERVICE_FOLDER } from '../../config/state-location.ts';
 import { shellWord } from '../../engine/shell-word.ts';
 import { packageFolder } from '../configure/shipped.ts';
-import { configOfInit, SERVICE_FOLDER } from '../default-config.ts';
+import { configOfInit } from '../default-config.ts';
 import { type Host, hasServiceUnit, isServiceConfig, runsSystemd } from '../host.ts';
 import { print } from '../print.ts';
 import { sudo, suggestCommand } from '../suggest-command.ts';

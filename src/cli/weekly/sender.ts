@@ -69,7 +69,7 @@ export class ReportSender {
   async #send(nowMs: number): Promise<void> {
     const { config, log } = this.#app;
     const [stateFile, week] = [config.expectations.state_file, weekBefore(weekAt(nowMs))];
-    if (stateFile === undefined || !wantsWeeklyReport(config.notify) || nowMs < dueAt(week)) return;
+    if (!wantsWeeklyReport(config.notify) || nowMs < dueAt(week)) return;
     if (this.#sent?.stateFile !== stateFile) this.#sent = new SentWeeks(stateFile, log);
     const sent = this.#sent;
     const takenAtMs = sent.list.find((entry) => entry.week === week.id)?.atMs;

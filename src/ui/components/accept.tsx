@@ -69,11 +69,6 @@ export function UntilMenu({ children, choices, commands, label, ...subjects }: M
             </button>
           ))}
         </Form>
-        {app.config.expectations.state_file === undefined && (
-          <p>
-            Set <code>expectations.state_file</code> in the configuration, then run:
-          </p>
-        )}
         {acceptToken === undefined && (
           <>
             <code class="command">{commands.map((words) => commandOf(app, words)).join('\n')}</code>

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { isInMemory, type RangeName } from '../../usage/ring.ts';
+import type { RangeName } from '../../usage/ring.ts';
 import type { Look } from '../../verdict/incidents/states/looks.ts';
 import { rangeLabels, rangeNames, rangeOf, reachesChosenTime, useVisit } from '../context.ts';
 import { changeQuery, type Dashboard, dashboardUrl, linksOf, relativeTo } from '../urls.ts';
@@ -39,17 +39,11 @@ export function Ranges({ dashboard }: { readonly dashboard?: Dashboard }) {
   };
   return (
     <div class="choice">
-      {rangeNames.map((name) =>
-        isInMemory(name) || visit.app.evaluator.records.archive ? (
-          <Link to={urlOfRange(name)} aria-current={name === range ? 'true' : undefined}>
-            {rangeLabels[name]}
-          </Link>
-        ) : (
-          <span title="Set expectations.state_file to keep graphs for more than a day, and across restarts">
-            {rangeLabels[name]}
-          </span>
-        ),
-      )}
+      {rangeNames.map((name) => (
+        <Link to={urlOfRange(name)} aria-current={name === range ? 'true' : undefined}>
+          {rangeLabels[name]}
+        </Link>
+      ))}
       {grafana && (
         <a href={grafana} rel="noreferrer">
           Grafana ↗

@@ -1,12 +1,5 @@
 import { lastDays } from '../../archive/calendar.ts';
-import {
-  conditions,
-  noTimes,
-  type Subject,
-  type Times,
-  type UptimeByDay,
-  uptimePercent,
-} from '../../archive/uptime.ts';
+import { conditions, type Subject, type Times, type UptimeByDay, uptimePercent } from '../../archive/uptime.ts';
 import { UPTIME_DAYS } from '../../archive/uptime-recorder.ts';
 import { plural } from '../../checks/framework/finding.ts';
 import { DAY_MS, MINUTE_MS } from '../../engine/units.ts';
@@ -21,8 +14,6 @@ import { withQuery } from '../urls.ts';
 import { More } from './basics.tsx';
 import { stateColumn } from './columns.tsx';
 import { type Column, Table } from './table.tsx';
-
-export const NO_UPTIME = 'Set expectations.state_file to record uptime.';
 
 const words = { up: 'up', down: 'down', planned: 'maintenance', stopped: 'stopped' } as const;
 
@@ -76,28 +67,27 @@ export function uptimeFigure(times: Times, noDataMs: number) {
   return percent === undefined ? undefined : [formatUptime(percent), noData && <span class="sub"> {noData}</span>];
 }
 
-/** Both are left out without an archive. */
 export function uptimeColumns<Row>(
   { atMs, records }: Page,
   rows: readonly Row[],
   of: (row: Row) => Subject,
 ): Record<'days' | 'percent', Column<Row>> {
   const uptime = records.uptime(rows.map(of), atMs);
-  const timesOf = (row: Row) => uptime?.of(of(row));
-  const value = (row: Row) => uptimePercent(timesOf(row) ?? noTimes());
+  const timesOf = (row: Row) => uptime.of(of(row));
+  const value = (row: Row) => uptimePercent(timesOf(row));
   return {
     days: {
       title: `Last ${UPTIME_DAYS} days`,
       kind: 'days',
-      value: (row) => timesOf(row)?.down,
-      cell: (row) => uptime && dayBars(uptime, of(row), atMs),
+      value: (row) => timesOf(row).down,
+      cell: (row) => dayBars(uptime, of(row), atMs),
     },
     percent: {
       title: 'Uptime',
       kind: 'number',
       help: `Over the last ${UPTIME_DAYS} days, excluding maintenance and periods with no data`,
       value,
-      cell: (row) => uptime && uptimeFigure(uptime.of(of(row)), uptime.noDataMs(of(row), atMs)),
+      cell: (row) => uptimeFigure(uptime.of(of(row)), uptime.noDataMs(of(row), atMs)),
     },
   };
 }
@@ -137,9 +127,9 @@ export function Uptime({ of: subject }: { readonly of: Subject }) {
     // Weekly maintenance would hide the outages.
     .filter(({ loss }) => loss.condition !== 'planned' || atMs - loss.toMs < 7 * DAY_MS)
     .sort((a, b) => b.fromMs - a.fromMs);
-  const times = uptime?.of(subject);
-  const percent = times && uptimePercent(times);
-  const noData = uptime && describeNoData([uptime.noDataMs(subject, atMs)]);
+  const times = uptime.of(subject);
+  const percent = uptimePercent(times);
+  const noData = describeNoData([uptime.noDataMs(subject, atMs)]);
   const { cause, start } = entryColumns(page);
   return (
     <Table
@@ -153,16 +143,14 @@ export function Uptime({ of: subject }: { readonly of: Subject }) {
       rows={rows}
       columns={[start, lossDuration, stateColumn<LossRow>(({ loss }) => lossStatus[loss.condition]), cause]}
       pageSize={5}
-      note={times ? `Last ${UPTIME_DAYS} days: ${describeTimes(times, 0).join(', ') || 'no data'}.` : NO_UPTIME}
+      note={`Last ${UPTIME_DAYS} days: ${describeTimes(times, 0).join(', ') || 'no data'}.`}
     >
-      {uptime && (
-        <div class="calendar">
-          {dayBars(uptime, subject, atMs)}
-          <span>{formatDate(period.fromMs)}</span>
-          <span class="aside extra">{uptimeLegend()}</span>
-          <span>today</span>
-        </div>
-      )}
+      <div class="calendar">
+        {dayBars(uptime, subject, atMs)}
+        <span>{formatDate(period.fromMs)}</span>
+        <span class="aside extra">{uptimeLegend()}</span>
+        <span>today</span>
+      </div>
     </Table>
   );
 }

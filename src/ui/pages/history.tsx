@@ -70,10 +70,7 @@ export const history: View = (page) => {
   const changes = knownList(page.facts, lxdFacts, 'recentEvents') ?? [];
   const body = (
     <>
-      <Heading
-        title="History"
-        facts={[!records.archive && 'Set expectations.state_file to keep 13 months of history, even across restarts.']}
-      >
+      <Heading title="History">
         <Filter hint="Name or fault" />
       </Heading>
       {bars(page)}

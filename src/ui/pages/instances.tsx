@@ -23,7 +23,7 @@ import { Filter, Heading, Ranges } from '../components/heading.tsx';
 import { Paths } from '../components/path.tsx';
 import { PlannedWork, PlanWork } from '../components/planned-work.tsx';
 import { type Column, searchWords, Table } from '../components/table.tsx';
-import { NO_UPTIME, Uptime, uptimeColumns } from '../components/uptime.tsx';
+import { Uptime, uptimeColumns } from '../components/uptime.tsx';
 import { lastSeen, type Page, projectNote, serverNote, type View } from '../context.ts';
 import { copyColumns, describeCopiesOf } from '../tables/copies.tsx';
 import { Exceptions } from '../tables/exceptions.tsx';
@@ -97,7 +97,6 @@ export const instances: View = (page) => {
         hidesTitle
         rows={rows}
         columns={showsUptime ? upkeepColumns(page, rows) : Object.values(instanceColumns(page))}
-        note={showsUptime && !page.records.archive ? NO_UPTIME : undefined}
       />
     </>
   );

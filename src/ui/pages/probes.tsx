@@ -17,7 +17,7 @@ import { Faults } from '../components/findings.tsx';
 import { Filter, Heading, Ranges } from '../components/heading.tsx';
 import { ProbeCard } from '../components/probe-card.tsx';
 import { Table } from '../components/table.tsx';
-import { NO_UPTIME, Uptime, uptimeLegend } from '../components/uptime.tsx';
+import { Uptime, uptimeLegend } from '../components/uptime.tsx';
 import type { Page, View } from '../context.ts';
 import { isOfProbes } from '../looks.ts';
 import { entryColumns } from '../tables/entries.tsx';
@@ -122,7 +122,7 @@ export const probes: View = (page) => {
         rows={withQueries}
         columns={probeColumns(page, withQueries)}
         textOf={({ name, probe, test }) => `${name} ${test} ${probe?.address ?? ''}`}
-        aside={page.records.archive ? uptimeLegend() : NO_UPTIME}
+        aside={uptimeLegend()}
       />
       <Table
         id="internet"

@@ -31,7 +31,7 @@ function weekChoice(page: Page, { week }: Report) {
   const { atMs, records } = page;
   const last = weekBefore(weekAt(atMs));
   const middle = week ?? last;
-  const firstMs = records.archive?.fromMs ?? atMs;
+  const firstMs = records.archive.fromMs ?? atMs;
   const weeks = [weekBefore(middle), middle, weekAt(middle.toMs)].filter(
     (one) => one === week || (one.toMs > firstMs && one.id <= last.id),
   );

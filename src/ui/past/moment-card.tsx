@@ -19,8 +19,7 @@ function explainBadTime(page: Page): string {
   const atMs = chosenTimeOf(page);
   if (atMs === undefined) return `The time in the URL is not valid. Use the format ${formatMinute(page.atMs)}.`;
   if (atMs > page.nowMs) return 'The time in the URL is in the future.';
-  const reach = page.records.archive ? 'one year' : 'one day without expectations.state_file';
-  return `The time in the URL is too old. Graphs go back ${reach}.`;
+  return 'The time in the URL is too old. Graphs go back one year.';
 }
 
 /** @param ids the listed instances, whose events count on any server */

@@ -46,7 +46,7 @@ export function momentOf(page: Page): Moment | undefined {
   const step = Math.floor((atMs - fromMs) / stepMs);
   const period = periodOf({ fromMs: fromMs + step * stepMs, stepMs, steps: 1 });
   const isBeforeStart = period.toMs <= (page.usage.startedAtMs ?? page.atMs);
-  const isOnlyHourly = isInMemory(range) && isBeforeStart && page.records.archive !== undefined;
+  const isOnlyHourly = isInMemory(range) && isBeforeStart;
   return { ...(isOnlyHourly ? hoursOf(period) : period), step, isOnlyHourly };
 }
 
@@ -61,7 +61,7 @@ const MIN_KNOWN_SHARE = 0.75;
 function readArchive({ atMs, records }: Page, period: Period, measure: Measure): ReadonlyMap<string, Reading> {
   const minKnownMs = MIN_KNOWN_SHARE * (Math.min(atMs, period.toMs) - period.fromMs);
   const readings = new Map<string, Reading>();
-  for (const [id, { knownMs, mean: value }] of records.archive?.values.ofInstances(measure, period) ?? [])
+  for (const [id, { knownMs, mean: value }] of records.archive.values.ofInstances(measure, period))
     if (value !== undefined) readings.set(id, { value, caveat: knownMs < minKnownMs ? 'part of the time' : undefined });
   return readings;
 }

@@ -1,4 +1,3 @@
-import { meanOf } from '../../archive/means.ts';
 import { NO_SERVER } from '../../archive/server-sums.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { instanceName, instancesByName } from '../../model/instances/index-of-instances.ts';
@@ -33,10 +32,8 @@ export function tableValues(page: Page, measure: Measure): TableValues {
   const trace = (id: string) => records.trace(measure, id, range, atMs);
   if (range === 'hour' || !hasGraph(measure)) return { value: (id) => usage.now(measure, id), trace };
   const subtitle = `${rangeLabels[range]} mean`;
-  const { archive } = records;
-  if (!archive) return { subtitle, trace, value: (id) => meanOf(trace(id)?.values ?? new Float32Array())?.value };
   const scope = { range, nowMs: atMs, placement: instancesById(page) };
-  const meansOf = (id: string) => archive.values.summarize([measure, id], scope);
+  const meansOf = (id: string) => records.archive.values.summarize([measure, id], scope);
   return { subtitle, value: (id) => meansOf(id)?.mean, trace: (id) => meansOf(id)?.toTrace() };
 }
 
@@ -52,9 +49,7 @@ export function readSum(page: Page, measure: Measure, server: string | undefined
   const parts = (server === undefined ? [...hosted.keys(), NO_SERVER] : [server]).map((name) => {
     const ids = idsByServer.get(name) ?? [];
     return {
-      trace:
-        records.archive?.values.sum(measure, name, ids, { range, nowMs: atMs, placement }) ??
-        usage.sum(measure, ids, range === 'hour' ? range : 'day', atMs),
+      trace: records.archive.values.sum(measure, name, ids, { range, nowMs: atMs, placement }),
       currents: ids.map((id) => usage.now(measure, id)).filter((value) => value !== undefined),
       isExpected: hosted.get(name)?.some((one) => isRunning(one) || one.configUnknown),
     };

@@ -75,7 +75,6 @@ export function Filesystems({ member }: OfServer) {
   const page = usePage();
   const rows = filesystemRows(page, member);
   const lacksHistory = rows.every(({ hasEnoughHistory }) => !hasEnoughHistory);
-  const needed = page.records.archive ? 'two weeks of history' : 'expectations.state_file';
   return (
     <Table
       id="filesystems"
@@ -83,7 +82,7 @@ export function Filesystems({ member }: OfServer) {
       rows={rows}
       columns={Object.values(filesystemColumns(page))}
       note={rows.length > 0 ? `${RESERVE}${rows.some(({ isDataset }) => isDataset) ? ` ${DATASETS}` : ''}` : undefined}
-      aside={lacksHistory ? `a forecast needs ${needed}` : describeBases(rows)}
+      aside={lacksHistory ? 'a forecast needs two weeks of history' : describeBases(rows)}
       textOf={(row) => `${row.name} ${row.member}`}
       pageSize={8}
     />

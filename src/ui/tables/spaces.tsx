@@ -85,7 +85,6 @@ export function describeBases(outlooks: readonly Outlook[]): string | undefined 
 /** For a heading: the first of these spaces to be full. */
 export function describeForecast({ atMs, records: { archive } }: Page, spaces: readonly Space[]): string | undefined {
   const [first] = listOutlooks(archive, spaces, atMs);
-  if (!archive) return first && 'no forecast without expectations.state_file';
   return first && `${first.forecast && spaces.length > 1 ? `on ${first.member} ` : ''}${describeOutlook(first, atMs)}`;
 }
 

@@ -43,11 +43,11 @@ export class EventList {
   }
 
   /** The events at the new place take precedence. If it has none, the present ones move there. */
-  storeBeside(stateFile: string | undefined): void {
+  storeBeside(stateFile: string): void {
     if (stateFile === this.#stateFile) return;
     this.#stateFile = stateFile;
-    const stored = stateFile === undefined ? undefined : readEvents(stateFile, this.#log, this.#isWriter);
-    const stops = stateFile === undefined ? undefined : readStops(stateFile, this.#log, this.#isWriter);
+    const stored = readEvents(stateFile, this.#log, this.#isWriter);
+    const stops = readStops(stateFile, this.#log, this.#isWriter);
     this.#state = { ...this.#state, ...stored, stops: stops ?? this.#state.stops, messageIds: new Set() };
     this.#writtenStops = stops ?? (this.#state.stops.length === 0 ? this.#state.stops : undefined);
     this.#written = stored ?? (this.#state.events.length === 0 ? this.#state : undefined);

@@ -58,8 +58,8 @@ export interface ExpectationsOptions {
 }
 
 /**
- * Detects missing things. A thing is expected if it was seen before or is listed in the configuration. The state file,
- * if there is one, keeps the things across restarts. A missing thing is reported until it returns, is accepted (in the
+ * Detects missing things. A thing is expected if it was seen before or is listed in the configuration. The state file
+ * keeps the things across restarts. A missing thing is reported until it returns, is accepted (in the
  * configuration or with `rackwatch accept`), is replaced, or is deleted by its owner.
  */
 export class Expectations {
@@ -191,7 +191,7 @@ export class Expectations {
   /** Forgets missing things that were accepted, or were deleted by their owner. */
   #forgetObsolete(facts: FactsView): void {
     const { state_file } = this.#config;
-    const acceptances = this.#writesStateFile && state_file !== undefined ? this.#takeAcceptances(state_file) : [];
+    const acceptances = this.#writesStateFile ? this.#takeAcceptances(state_file) : [];
     const isAccepted = (thing: KnownThing) => acceptances.some((pattern) => matches(pattern, thing));
     const { memory } = this.#learner;
     if (acceptances.length > 0)

@@ -39,10 +39,10 @@ export class StateStore {
   }
 
   /** Returns an empty state if the file is unreadable. The writer keeps such a file under a new name. */
-  load(file: string | undefined): State {
+  load(file: string): State {
     this.#file = file;
     this.#savedFile = file;
-    return file === undefined ? emptyState : this.#read(file);
+    return this.#read(file);
   }
 
   #read(file: string): State {
@@ -54,11 +54,11 @@ export class StateStore {
     this.#savedMissingCount = memory.missing().length;
   }
 
-  saveIfDue(file: string | undefined, content: StateContent, monotonicMs: MonotonicMs): void {
+  saveIfDue(file: string, content: StateContent, monotonicMs: MonotonicMs): void {
     // After a reload, an unreadable file at the new path is moved aside too.
-    if (file !== undefined && file !== this.#file) this.#read(file);
+    if (file !== this.#file) this.#read(file);
     this.#file = file;
-    if (!this.#isWriter || file === undefined) return;
+    if (!this.#isWriter) return;
     const isChanged = file !== this.#savedFile || content.memory.changeCount !== this.#savedChangeCount;
     if (!isChanged) return;
     const isUrgent = content.memory.missing().length !== this.#savedMissingCount;

@@ -34,17 +34,17 @@ export class LastVerdict {
     this.failures = this.#file.failures;
   }
 
-  read(stateFile: string | undefined, nowMs: number): StoredVerdict | undefined {
-    const stored = stateFile === undefined ? undefined : this.#file.read(stateFile);
+  read(stateFile: string, nowMs: number): StoredVerdict | undefined {
+    const stored = this.#file.read(stateFile);
     return stored && (this.#isWriter || Math.abs(nowMs - stored.atMs) < MAX_AGE_FOR_COMMANDS_MS) ? stored : undefined;
   }
 
-  update(stateFile: string | undefined, stored: StoredVerdict): void {
-    if (stateFile !== undefined) this.#file.update(stateFile, stored);
+  update(stateFile: string, stored: StoredVerdict): void {
+    this.#file.update(stateFile, stored);
   }
 
-  write(stateFile: string | undefined, stored: StoredVerdict): void {
-    if (stateFile !== undefined) this.#file.write(stateFile, stored);
+  write(stateFile: string, stored: StoredVerdict): void {
+    this.#file.write(stateFile, stored);
   }
 }
 

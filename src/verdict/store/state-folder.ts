@@ -117,7 +117,7 @@ export class StateFolder {
     if (this.#sharingWarning) this.#log.warn(this.#sharingWarning);
     unreadFiles.clear();
     this.weeklyReport.isSentByOther = isFollower;
-    this.#records.reopen(isFollower);
+    this.#records.reopen(isFollower ? 'follower' : isWriter ? 'writer' : 'command');
     const events = new EventList(this.#log, isWriter);
     events.storeBeside(this.#config.state_file);
     const acceptances = new AcceptanceStore(this.#log, isWriter);
@@ -139,7 +139,7 @@ export class StateFolder {
   #moveLock(): void {
     const { state_file } = this.#config;
     this.#lock?.release();
-    this.#lock = this.#options.writesStateFile && state_file !== undefined ? new StateLock(state_file) : undefined;
+    this.#lock = this.#options.writesStateFile ? new StateLock(state_file) : undefined;
     this.#lock?.check();
   }
 

@@ -20,7 +20,7 @@ export interface Script {
   /** Time after the last event. By default, long enough for a late message of an alert with `for: 5m`. */
   readonly aftermath?: number;
   readonly limits?: LimitSettings;
-  readonly lacksStateFile?: boolean;
+  readonly losesState?: boolean;
 }
 
 export interface Scrape {
@@ -44,9 +44,9 @@ const RARE_SECONDS = 60;
 
 /** Plays the events on the demo, with the default settings of rackwatch and in simulated time. */
 export async function record(script: Script): Promise<Recording> {
-  const { lacksStateFile, limits, setup } = script;
+  const { losesState, limits, setup } = script;
   const keysOf = (source: string) => ({ min_age: undefined, ...setup[source] });
-  const demo = await watchDemo({ only: Object.keys(setup), keysOf, limits, writesStateFile: !lacksStateFile });
+  const demo = await watchDemo({ only: Object.keys(setup), keysOf, limits, writesStateFile: !losesState });
   try {
     return await new Recorder(demo, script).run();
   } finally {

@@ -76,7 +76,7 @@ const stories: readonly Story[] = [
     mails: [[300, 'warning InstanceDown']],
   },
   {
-    name: 'a restart without a state file keeps the outage', setup: lxd, lacksStateFile: true,
+    name: 'a restart that has lost the state keeps the outage', setup: lxd, losesState: true,
     events: [[0, kill('langara')], ...absent(240, 270), [600, revive('langara')]],
     mails: [[0, `critical ${LANGARA}`], [600, `resolved ${LANGARA}`]],
   },

@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 import { DAY_MS } from '../../../src/engine/units.ts';
 import type { RangeName } from '../../../src/usage/ring.ts';
 import { clusterWith, Serving, withMemory } from '../../archive/serving.ts';
-import { renderAt } from '../../ui/render.ts';
 
 const _ = Number.NaN;
 const traceOf = ({ nowMs, records }: Serving, range: RangeName) =>
@@ -90,13 +89,4 @@ test('a written row of uptime does not hide that the values cannot be written', 
   expect(serving.pass(80, withMemory(10)).records.latest?.verdict.headline).toContain(
     'cannot write the archive of values',
   );
-});
-
-test.each([
-  ['/instances/p/web', 'Set expectations.state_file to record uptime'],
-  ['/instances/p/web?range=year', 'to keep graphs for more than a day'],
-  ['/history', 'Set expectations.state_file'],
-  ['/week', 'Forecasts need expectations.state_file'],
-])('without a state file, %s says: %s', (url, text) => {
-  expect(renderAt(url, clusterWith())).toContain(text);
 });

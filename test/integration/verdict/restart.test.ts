@@ -52,13 +52,10 @@ test('an outage that blocks the managers of Ceph is still reported after a resta
   expect(checksOf(after.verdict(viewsOf(blocked), startMs + 2 * MINUTE_MS))).toContain('CephPgsInactive');
 });
 
-test('it is also reported hours later, but not without a state file', () => {
-  const checksAfterRestart = (file?: string) => {
-    start(file).update(viewsOf(outage), startMs);
-    return checksOf(start(file).verdict(viewsOf(blocked), startMs + 300 * MINUTE_MS));
-  };
-  expect(checksAfterRestart(temporaryFile('state.json'))).toContain('CephPgsInactive');
-  expect(checksAfterRestart()).not.toContain('CephPgsInactive');
+test('it is also reported hours later', () => {
+  const file = temporaryFile('state.json');
+  start(file).update(viewsOf(outage), startMs);
+  expect(checksOf(start(file).verdict(viewsOf(blocked), startMs + 300 * MINUTE_MS))).toContain('CephPgsInactive');
 });
 
 test('a verdict for a page reports a thing that is gone, but neither learns nor forgets anything', () => {

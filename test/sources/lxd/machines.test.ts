@@ -6,6 +6,7 @@ import { InstanceReader } from '../../../src/protocols/lxd/instance-reader.ts';
 import { listOutlooks } from '../../../src/report/spaces.ts';
 import { readLxd } from '../../../src/usage/read-lxd.ts';
 import { viewOf } from '../../insights/targets.ts';
+import { createRecords } from '../../ui/render.ts';
 import { watch } from '../../verdict/assessing.ts';
 import { observe } from '../../verdict/events/observing.ts';
 import { ofMachine } from '../../verdict/instances/recordings.ts';
@@ -95,7 +96,7 @@ test.each([
     { instance: 'p/vm', device: 'd', path, volume: { project: 'p', pool: 'z', name: 'v', member: '' } },
   ];
   const volumes = listVolumes(viewOf(lxd({ disks, attachments, pools: [{ name: 'z', driver: 'zfs' }] })));
-  expect([volumes.length, listOutlooks(undefined, volumes, 0).length]).toEqual([1, count]);
+  expect([volumes.length, listOutlooks(createRecords().archive, volumes, 0).length]).toEqual([1, count]);
 });
 
 const machine = instance('vm', 'a', { kind: 'virtual-machine', memoryLimitBytes: 2 ** 29 });

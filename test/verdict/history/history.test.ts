@@ -33,8 +33,10 @@ function verdict(...findings: readonly DatedFinding[]): Verdict {
 /** The findings at some minutes. */
 type Story = Readonly<Record<number, readonly DatedFinding[]>>;
 
-function play(story: Story, stateFile?: string): Records {
-  const records = new Records(createLogger('silent'));
+function play(story: Story, writtenFile?: string): Records {
+  const stateFile = writtenFile ?? temporaryFile('state.json');
+  const records = new Records(stateFile, createLogger('silent'));
+  if (writtenFile) records.reopen('writer');
   for (const [minute, findings] of Object.entries(story))
     records.add(
       { input: inputOf({}, { nowMs: Number(minute) * MINUTE }), verdict: verdict(...findings), views: [] },
@@ -125,6 +127,7 @@ test('a fault that flaps for days fills neither the memory nor the file', () => 
   );
   const records = play(story);
   expect([records.history.entries.length, records.history.of('storage').length]).toEqual([500, 500]);
+  records.reopen('writer');
   records.add({ input: inputOf({}, { nowMs: 1200 * MINUTE }), verdict: verdict(), views: [] }, stateFile);
   expect(statSync(`${stateFile}.history`).size).toBeLessThan(300_000);
 });

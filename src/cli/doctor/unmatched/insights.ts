@@ -25,7 +25,7 @@ export function unmatchedExpectations({ config, facts, views }: DoctorInput): re
         inventories.flatMap(({ kind, things }) => things.map(({ name }) => ({ source, target, kind, name }))),
       ),
   ];
-  const savedThings = accepted.length > 0 && file !== undefined ? stateFiles(file).flatMap(readSavedThings) : [];
+  const savedThings = accepted.length > 0 ? stateFiles(file).flatMap(readSavedThings) : [];
   const isTargetDown = ({ source, target }: Pattern) =>
     views.some((view) => view.source === source && (target ?? view.target) === view.target && !view.up);
   return [

@@ -112,13 +112,8 @@ export class SeenFaults {
   }
 
   /** Writes the file if the faults have changed, and as a heartbeat. @param sources the sources of this process */
-  update(
-    stateFile: string | undefined,
-    { findings, nowMs, scopes, targets }: Observed,
-    sources: readonly string[],
-  ): void {
+  update(stateFile: string, { findings, nowMs, scopes, targets }: Observed, sources: readonly string[]): void {
     if (stateFile !== this.#stateFile) this.#open(stateFile, nowMs);
-    if (stateFile === undefined) return;
     this.#updatedAtMs = nowMs;
     this.#scopes = scopes;
     const current = findings.filter(({ awaitsFirstRead }) => !awaitsFirstRead).map(toSeenFault);
@@ -146,10 +141,10 @@ export class SeenFaults {
     this.#stateFile = undefined;
   }
 
-  #open(stateFile: string | undefined, nowMs: number): void {
+  #open(stateFile: string, nowMs: number): void {
     this.close();
     this.#stateFile = stateFile;
-    const stored = stateFile === undefined ? undefined : this.#file.read(stateFile);
+    const stored = this.#file.read(stateFile);
     this.#faults = stored ? recentPart(stored, nowMs).faults : [];
   }
 }

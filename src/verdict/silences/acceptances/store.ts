@@ -31,9 +31,8 @@ export class AcceptanceStore {
     this.#isWriter = isWriter;
   }
 
-  /** Returns the current acceptances, as they would be after `add(added)`; none without a state file. */
-  read(stateFile: string | undefined, added: AcceptanceLines = noLines, migration?: Migration): AcceptanceList {
-    if (stateFile === undefined) return new Map();
+  /** Returns the current acceptances, as they would be after `add(added)`. */
+  read(stateFile: string, added: AcceptanceLines = noLines, migration?: Migration): AcceptanceList {
     this.failures.attempt('read the accepted findings', () => this.#refresh(stateFile));
     const { entries, scopes } = concat(concat(this.#stored, this.#unsaved), added);
     const migrate = (line: Acceptance) => migrateId(line, migration);
@@ -41,8 +40,7 @@ export class AcceptanceStore {
   }
 
   /** Adds lines, and removes the obsolete ones that `read` has found from the files. */
-  add(stateFile: string | undefined, lines: AcceptanceLines, nowMs: number): void {
-    if (stateFile === undefined) return;
+  add(stateFile: string, lines: AcceptanceLines, nowMs: number): void {
     const { entries, scopes } = concat(this.#unsaved, lines);
     this.#unsaved = { entries, scopes: [...latestScopes(scopes).values()] };
     if (!this.#isWriter) return;

@@ -56,14 +56,12 @@ export class PlannedWorkStore {
     this.failures = new FileFailures(log);
   }
 
-  read(stateFile: string | undefined, nowMs: number): readonly PlannedWork[] {
-    if (stateFile === undefined) return [];
+  read(stateFile: string, nowMs: number): readonly PlannedWork[] {
     this.failures.attempt('read the planned work', () => this.#refresh(fileOf(stateFile)));
     return inForce(this.#lines, nowMs);
   }
 
-  compact(stateFile: string | undefined, nowMs: number): void {
-    if (stateFile === undefined) return;
+  compact(stateFile: string, nowMs: number): void {
     this.failures.attempt('write the planned work', () =>
       compactExpired<PlannedWork>(fileOf(stateFile), this.#lines, { schema, latest }, nowMs),
     );

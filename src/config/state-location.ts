@@ -1,0 +1,28 @@
+import { basename, dirname, extname, join, relative, resolve } from 'node:path';
+
+/** Folder of the configuration in the Debian package, the systemd unit and the container. */
+export const SERVICE_FOLDER = '/etc/rackwatch';
+
+/** The only folder to which that service can write. */
+export const SERVICE_STATE_FOLDER = '/var/lib/rackwatch';
+
+/** Next to any other configuration. */
+export const STATE_FOLDER = 'state';
+
+/**
+ * The default of `expectations.state_file`. Neither the user nor the working directory affects it, so a command finds
+ * the files of the service, even under sudo.
+ * @param stateDirectory systemd sets it for `StateDirectory=`, and separates several folders with colons
+ */
+export function defaultStateFile(configFile: string, stateDirectory = process.env['STATE_DIRECTORY']): string {
+  const file = resolve(configFile);
+  const isOfService = file.startsWith(`${SERVICE_FOLDER}/`);
+  const usualFolder = isOfService ? SERVICE_STATE_FOLDER : join(dirname(file), STATE_FOLDER);
+  const path = isOfService ? relative(SERVICE_FOLDER, file) : basename(file);
+  const name = path.slice(0, path.length - extname(path).length).replaceAll('/', '-');
+  // The configurations of several clusters can share a folder.
+  return resolve(
+    stateDirectory?.split(':')[0] || usualFolder,
+    name === 'rackwatch' ? 'state.json' : `state-${name}.json`,
+  );
+}
