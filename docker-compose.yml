@@ -91,7 +91,7 @@ services:
     <<: *rackwatch
     profiles: [cluster, ha]
     command: [serve, --config, /etc/rackwatch/rackwatch.yaml, --listen, "127.0.0.1:9947"]
-    # The second volume is for `state_file`.
+    # The second volume is for the state.
     volumes: [*configuration, "rackwatch:/var/lib/rackwatch"]
 
   rackwatch-b:

@@ -23,9 +23,6 @@ notify: # `rackwatch configure` writes the configuration of Alertmanager from th
   - heartbeat: # an external service that reports when the monitoring itself stops
       url_file: secrets/heartbeat.url # requested every minute
 
-expectations: # reports what was there and is gone
-  state_file: /var/lib/rackwatch/state.json # also for the history and accepted faults; its folder must exist
-
 limits: # thresholds and delays, by the name of the alert
   CephOsdNearlyFull: 0.7 # earlier than the default, to leave time for ordering disks
 

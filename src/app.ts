@@ -1,8 +1,10 @@
+import { dirname } from 'node:path';
 import type { Logger } from 'pino';
 import { isDashboardUsed } from './checks/framework/dashboard-sources.ts';
 import { configuredSources } from './config/load.ts';
 import { keysOfStart, Reloader, type ReloadOptions } from './config/reloader.ts';
 import type { Config } from './config/schema.ts';
+import { defaultStateFile } from './config/state-location.ts';
 import { type CompareFiles, DeliveryWatcher } from './delivery/watcher.ts';
 import { type Clock, type MonotonicMs, systemClock, type WallMs, wallOffset } from './engine/clock.ts';
 import type { CpuWatch } from './engine/cpu-shortage.ts';
@@ -74,7 +76,8 @@ export class App {
     this.#reloader = new Reloader(options, this.#clock, (config) => this.#apply(config));
     const { writesStateFile = false, log } = options;
     const settings = evaluatorSettingsOf(options.config, options, this.delivery);
-    this.#evaluator = new Evaluator(settings, { log, writesStateFile, clock: this.#clock });
+    const defaultFolder = options.config.file && dirname(defaultStateFile(options.config.file));
+    this.#evaluator = new Evaluator(settings, { log, writesStateFile, defaultFolder, clock: this.#clock });
     this.#pool = this.#openPool(options.config);
     this.#updates = new UpdateSchedule(this.#clock, () => this.#update());
     this.#scraper = new Scraper({

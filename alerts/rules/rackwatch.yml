@@ -117,7 +117,7 @@ groups:
         expr: rackwatch_config_last_reload_successful or instance:rackwatch_config_last_reload_successful:newest and on (cluster, instance) max_over_time(up[5m]) > up
       # The same for the alerts about one process, which keep its labels.
       - record: rackwatch:rackwatch_alert:per_replica
-        expr: max without (alert, rule_file, sources, explained_by, away) (rackwatch:rackwatch_alert:held{alertname="RackwatchStateNotSaved"} or last_over_time(rackwatch:rackwatch_alert:held{alertname="RackwatchStateNotSaved"}[2m30s]) and on (cluster, alertname, collector, kind, member, name, source, target, thing) rackwatch:rackwatch_alert:closing == 1)
+        expr: max without (alert, rule_file, sources, explained_by, away) (rackwatch:rackwatch_alert:held{alertname=~"RackwatchStateLost|RackwatchStateNotSaved"} or last_over_time(rackwatch:rackwatch_alert:held{alertname=~"RackwatchStateLost|RackwatchStateNotSaved"}[2m30s]) and on (cluster, alertname, collector, kind, member, name, source, target, thing) rackwatch:rackwatch_alert:closing == 1)
       - record: instance:alertmanager_notifications_failed:increase15m
         expr: increase(alertmanager_notifications_failed_total[15m]) and last_over_time(alertmanager_notifications_failed_total[4m])
       - record: receiver:alertmanager_notification_requests_accepted:increase15m
@@ -804,8 +804,30 @@ groups:
           fault_period: *rackwatch-fault_period-2
           end_reason: *rackwatch-end_reason-2
 
-      # Fires when: rackwatch cannot write its state file (`expectations.state_file`), which lists the things that it
-      #   expects to exist.
+      # Fires when: A stored file had invalid content or was from a newer release, so rackwatch has renamed it to
+      #   `NAME.invalid-DATE` and gone on without it.
+      # Delay: none. Key: RackwatchStateLost.for
+      - alert: RackwatchStateLost
+        expr: rackwatch:rackwatch_alert:per_replica{alertname="RackwatchStateLost"}
+        keep_firing_for: 3m
+        labels: { severity: warning, component: rackwatch }
+        annotations:
+          summary: rackwatch has lost a part of its state
+          description: >-
+            {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='RackwatchStateLost', cluster=%q})" $labels.cluster | query -}}
+            {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
+            rackwatch at {{ $labels.instance }} has started without stored files whose content was invalid. It may no longer
+            report earlier crashes and missing parts. Restore a backup, or delete the files that its web UI lists.
+          runbook_url: /runbooks/RackwatchStateLost.md
+          dashboard_url: /d/rackwatch-self
+          dashboard_panel: "62497" # Errors of the process
+          verdict: *rackwatch-verdict
+          last_seen: *rackwatch-last_seen
+          last_seen_local: *rackwatch-last_seen_local
+          fault_period: *rackwatch-fault_period
+          end_reason: *rackwatch-end_reason
+
+      # Fires when: rackwatch cannot read or write a file in its state folder.
       # Delay: 10m. Key: RackwatchStateNotSaved.for
       - alert: RackwatchStateNotSaved
         expr: rackwatch:rackwatch_alert:per_replica{alertname="RackwatchStateNotSaved"}
@@ -813,12 +835,12 @@ groups:
         keep_firing_for: 3m
         labels: { severity: warning, component: rackwatch }
         annotations:
-          summary: rackwatch cannot write its state file
+          summary: rackwatch cannot read or write its state
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='RackwatchStateNotSaved', cluster=%q})" $labels.cluster | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            rackwatch at {{ $labels.instance }} cannot write its state file (expectations.state_file). After its next restart,
-            it does not report things that are missing by then, and reports accepted faults again. Its log shows the reason.
+            rackwatch at {{ $labels.instance }} cannot use its state folder. It may miss crashes and missing parts, and report
+            accepted faults again. Its web UI and its log show the file and the reason.
           runbook_url: /runbooks/RackwatchStateNotSaved.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "62497" # Errors of the process

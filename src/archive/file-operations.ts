@@ -12,8 +12,9 @@ export class FileOperations {
     this.#fs = fs;
   }
 
+  /** Unlike `existsSync`, it throws if it can't tell. */
   exists(file: string): boolean {
-    return this.#fs.existsSync(file);
+    return this.#fs.statSync(file, { throwIfNoEntry: false }) !== undefined;
   }
 
   /** 0 if the file does not exist. */
@@ -25,6 +26,11 @@ export class FileOperations {
   fingerprint(...files: string[]): string {
     const all = files.map((file) => this.#fs.statSync(file, { throwIfNoEntry: false }));
     return all.map((stats) => `${stats?.ino} ${stats?.size} ${stats?.ctimeMs}`).join();
+  }
+
+  /** Empty if the folder does not exist. */
+  listNames(folder: string): string[] {
+    return this.exists(folder) ? this.#fs.readdirSync(folder) : [];
   }
 
   listFolders(folder: string): string[] {
@@ -46,7 +52,9 @@ export class FileOperations {
   }
 
   createFolder(folder: string): void {
-    if (!this.exists(folder)) this.#fs.mkdirSync(folder, { mode: 0o700 });
+    if (this.exists(folder)) return;
+    this.#fs.mkdirSync(folder, { mode: 0o700 });
+    this.#giveToService(folder);
   }
 
   rename(file: string, name: string): void {
@@ -59,8 +67,10 @@ export class FileOperations {
 
   /** Replaces a file atomically. After a power failure, it has the old or the new content. */
   replace(file: string, text: string): void {
-    const { O_CREAT, O_TRUNC, O_WRONLY } = this.#fs.constants;
-    this.#withFile(`${file}.new`, O_WRONLY | O_CREAT | O_TRUNC, (descriptor) => {
+    const { O_CREAT, O_EXCL, O_WRONLY } = this.#fs.constants;
+    // A leftover may belong to another user.
+    this.#fs.rmSync(`${file}.new`, { force: true });
+    this.#withFile(`${file}.new`, O_WRONLY | O_CREAT | O_EXCL, (descriptor) => {
       this.#fs.writeFileSync(descriptor, text);
       this.#fs.fsyncSync(descriptor);
     });
@@ -85,7 +95,7 @@ export class FileOperations {
     this.#withFile(file, this.#fs.constants.O_RDONLY, (old) => {
       this.replace(file, text);
       const appended = this.#readAt(old, length, this.#fs.fstatSync(old).size - length);
-      if (appended.length > 0) this.appendDurably(file, appended.toString(), file);
+      if (appended.length > 0) this.appendDurably(file, appended.toString());
     });
   }
 
@@ -96,17 +106,31 @@ export class FileOperations {
     return this.size(file);
   }
 
-  /** If run as root, gives the file the owner of `reference`. */
-  appendDurably(file: string, lines: string, reference: string): void {
-    // Root must not follow a symbolic link, which the user of the service could have created.
-    const { O_APPEND, O_CREAT, O_NOFOLLOW, O_RDWR } = this.#fs.constants;
-    this.#withFile(file, O_RDWR | O_APPEND | O_CREAT | O_NOFOLLOW, (descriptor, { size }) => {
-      if (process.getuid?.() === 0) {
-        const { gid, uid } = this.#fs.statSync(reference);
-        this.#fs.fchownSync(descriptor, uid, gid);
-      }
+  appendDurably(file: string, lines: string): void {
+    const { O_APPEND, O_CREAT, O_RDWR } = this.#fs.constants;
+    this.#withFile(file, O_RDWR | O_APPEND | O_CREAT, (descriptor, { size }) => {
       if (this.#add(descriptor, size, lines)) this.#fs.fsyncSync(descriptor);
     });
+  }
+
+  /** If run as root, gives a new file the owner of the file that it is named after, or else that of its folder. */
+  #giveToService(path: string): void {
+    if (process.getuid?.() !== 0 || this.#fs.lstatSync(path).uid !== 0) return;
+    const nameStart = path.lastIndexOf('/') + 1;
+    const models: string[] = [];
+    // `state.json.verdict.new` is named after `state.json.verdict`, and that after `state.json`.
+    for (let end = path.lastIndexOf('.'); end > nameStart; end = path.lastIndexOf('.', end - 1))
+      models.push(path.slice(0, end));
+    for (const model of [...models, `${path.slice(0, nameStart)}.`]) {
+      const stats = this.#fs.lstatSync(model, { throwIfNoEntry: false });
+      if (!stats || stats.uid === 0) continue;
+      try {
+        this.#fs.lchownSync(path, stats.uid, stats.gid);
+      } catch {
+        // The root user of a container can lack this capability. It then is the service.
+      }
+      return;
+    }
   }
 
   #add(descriptor: number, size: number, lines: string): boolean {
@@ -128,11 +152,14 @@ export class FileOperations {
   }
 
   #withFile<T>(file: string, flags: number, use: (descriptor: number, stats: NodeFs.Stats) => T): T {
-    // Opening a pipe would block forever, even after it is deleted.
-    const descriptor = this.#fs.openSync(file, flags | this.#fs.constants.O_NONBLOCK, 0o600);
+    const { O_CREAT, O_NOFOLLOW, O_NONBLOCK } = this.#fs.constants;
+    const isWrite = (flags & O_CREAT) !== 0;
+    // Opening a pipe would block forever. Root must not write through a link that the user of the service has created.
+    const descriptor = this.#fs.openSync(file, flags | O_NONBLOCK | (isWrite ? O_NOFOLLOW : 0), 0o600);
     try {
       const stats = this.#fs.fstatSync(descriptor);
       if (stats.isFIFO()) throw new Error(`${file} is a pipe`);
+      if (isWrite) this.#giveToService(file);
       return use(descriptor, stats);
     } finally {
       this.#fs.closeSync(descriptor);

@@ -1,3 +1,5 @@
+import { dirname } from 'node:path';
+import { isNotFound } from '../archive/disk.ts';
 import type { ExpectationsConfig } from '../config/expectations.ts';
 import { loadConfig } from '../config/load.ts';
 import { insights } from '../insights/index.ts';
@@ -27,6 +29,8 @@ export async function accept(options: CliOptions, first = '', second = ''): Prom
     return await dispatch(installation, config.expectations, options, [first, second]);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOSPC') requireFreeSpace(installation.stateFiles);
+    const folder = dirname(config.expectations.state_file);
+    if (isNotFound(error)) throw new Error(`${folder} does not exist, so no rackwatch has run with this state folder`);
     throw error;
   }
 }

@@ -19,7 +19,7 @@ export function removeDrafts(file: string): void {
 }
 
 /**
- * Replaces the file atomically. Keeps its owner, and follows symbolic links.
+ * Replaces the file atomically. Keeps its owner, and follows symbolic links. Root gives a new file to the owner of the folder.
  * @param mode by default, the old one
  */
 export function replaceFile(file: string, text: string | Buffer, mode?: number, group?: number): void {
@@ -30,7 +30,8 @@ export function replaceFile(file: string, text: string | Buffer, mode?: number, 
   removeDrafts(path);
   try {
     writeFileSync(temporaryFile, text, { flag: 'wx', flush: true, mode: newMode ?? 0o644 });
-    if (oldStats && process.getuid?.() === 0) chownSync(temporaryFile, oldStats.uid, oldStats.gid);
+    if (process.getuid?.() === 0)
+      chownSync(temporaryFile, (oldStats ?? statSync(dirname(path))).uid, oldStats?.gid ?? -1);
     if (group !== undefined) chownSync(temporaryFile, -1, group);
     if (newMode !== undefined) chmodSync(temporaryFile, newMode);
     renameSync(temporaryFile, path);

@@ -227,6 +227,7 @@ export const faultTable: readonly FaultSummary[] = [
   {"name":"RackwatchLogLost","hasCheck":false,"hasCause":false,"limits":[]},
   {"name":"RackwatchOverloaded","hasCheck":true,"hasCause":false,"limits":[]},
   {"name":"RackwatchReportNotSent","hasCheck":true,"hasCause":false,"limits":[]},
+  {"name":"RackwatchStateLost","hasCheck":true,"hasCause":false,"limits":[]},
   {"name":"RackwatchStateNotSaved","hasCheck":true,"hasCause":false,"limits":[]},
   {"name":"Watchdog","hasCheck":false,"hasCause":false,"isRequiredBecause":"it proves that alerts arrive","limits":[]},
   {"name":"PrometheusRulesFailing","hasCheck":false,"hasCause":false,"limits":[]},

@@ -208,6 +208,7 @@ export type FaultName =
   | 'RackwatchScrapesFailing'
   | 'RackwatchSeriesLeftOut'
   | 'RackwatchSeriesRepeated'
+  | 'RackwatchStateLost'
   | 'RackwatchStateNotSaved'
   | 'RackwatchTooOld'
   | 'RedundancyBelowMinimum'

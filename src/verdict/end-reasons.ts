@@ -60,6 +60,8 @@ export class EndReasons {
   #isOver(old: DatedFinding, known: ReadonlySet<string> | undefined): boolean {
     // The fault goes on under a new id.
     if (this.#formerKeys.has(old.key) && !this.#byThing.has(old.thing)) return false;
+    // The check may only have forgotten what it expected.
+    if (old.sinceMs < (this.#input.memoryLostAtMs ?? -Infinity)) return false;
     const mayReplace = (finding: DatedFinding) => known?.has(finding.key) === false && !isMilder(finding, old);
     const current = this.#byThing.get(old.thing) ?? [];
     if (current.some((finding) => continues(finding, old) || mayReplace(finding))) return false;

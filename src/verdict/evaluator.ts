@@ -41,7 +41,7 @@ import { unplanned } from './silences/planned-work/apply.ts';
 import { listScopes } from './silences/planned-work/work.ts';
 import { type EvaluatorState, interruptState, previousFindingsOf, shiftState } from './state.ts';
 import { StateFolder, type StateFolderOptions, type Stores } from './store/state-folder.ts';
-import { restoreState, storeState } from './store/stored-state.ts';
+import { addLateVerdict, restoreState, storeState } from './store/stored-state.ts';
 
 /**
  * Combines the facts of all targets. It runs the insights, tracks which expected things are missing, and computes the
@@ -70,7 +70,7 @@ export class Evaluator {
     this.#settingMemory = new SettingMemory(this.memoryOf, settings.clusterValues);
     this.#log = options.log;
     this.records = new Records(settings.expectations.state_file, options.log);
-    this.#folder = new StateFolder(settings.expectations, this.records, options);
+    this.#folder = new StateFolder(settings, this.records, options);
     this.weeklyReport = this.#folder.weeklyReport;
     this.rebootAnswers = new RebootAnswers(options.clock);
     this.#migrate();
@@ -83,7 +83,7 @@ export class Evaluator {
   configure(settings: EvaluatorSettings): void {
     this.#settings = settings;
     this.#settingMemory = new SettingMemory(this.memoryOf, settings.clusterValues);
-    this.#folder.configure(settings.expectations);
+    this.#folder.configure(settings);
     this.#state &&= interruptState(this.#state);
     this.#migrate();
   }
@@ -141,10 +141,12 @@ export class Evaluator {
 
   /** Runs all stages after a read, and stores the results. README.md lists the stages. */
   update(views: readonly TargetView[], nowMs: number): Evaluation {
-    const errors = this.#folder.refresh();
+    const problems = this.#folder.refresh();
+    const late = this.#stores.verdictFile.takeLateRead();
+    if (late && this.#state) this.#state = addLateVerdict(this.#state, late, nowMs);
     const before = this.#stateAt(nowMs);
     const known = this.#stores.expectations.observe(this.#observation(views, nowMs));
-    const input = this.#createInput(views, nowMs, { ...known, state: before }, errors);
+    const input = this.#createInput(views, nowMs, { ...known, state: before }, problems);
     const { added, lastSeenIn, verdict } = this.#judge(input, views, before);
     const evaluation = { input, verdict };
     learnEstablished(this.#established, input, verdict.plannedWork);
@@ -209,6 +211,7 @@ export class Evaluator {
     const evidence = new EvidenceOfReads({
       views,
       undiscovered,
+      lacksMemoryBeforeMs: this.#folder.lacksMemoryBeforeMs,
       isMember: (name) =>
         ['lxd', 'incus'].some((source) => input.hasSeen({ source, target: 'cluster', kind: 'member', name })),
       nowMs,
@@ -251,10 +254,10 @@ export class Evaluator {
     views: readonly TargetView[],
     nowMs: number,
     { state, ...known }: KnownThings & { readonly state: EvaluatorState },
-    stateErrors = this.#folder.errors,
+    problems = this.#folder.problems,
   ): CheckInput {
     const facts = this.factsOf(views, nowMs);
-    const stored = { ...known, remembered: this.remembered, reportError: this.weeklyReport.error, stateErrors };
+    const stored = { ...known, remembered: this.remembered, reportError: this.weeklyReport.error, ...problems };
     const outdated = this.#settingMemory.findOutdated(facts, views);
     return createCheckInput(this.#settings, views, { facts, nowMs, outdated, ...stored }, state);
   }

@@ -60,6 +60,7 @@ export class Records {
   #stateFile: string;
   #role: Role = 'command';
   #needsRestore = true;
+  #unrestored: Past | undefined;
 
   constructor(stateFile: string, log: Logger) {
     this.#stateFile = stateFile;
@@ -159,8 +160,10 @@ export class Records {
 
   #readHistory(findings?: readonly DatedFinding[]): void {
     if (this.#role === 'follower') this.#follow();
-    const past = this.#role === 'writer' && this.#needsRestore && this.#file.read(this.#stateFile);
-    if (past) this.#restore(past, findings);
+    if (this.#role === 'writer' && this.#needsRestore)
+      this.#unrestored = this.#file.read(this.#stateFile, (late) => (this.#unrestored = late));
+    if (this.#unrestored) this.#restore(this.#unrestored, findings);
+    this.#unrestored = undefined;
     this.#needsRestore = false;
   }
 

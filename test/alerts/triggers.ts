@@ -153,6 +153,7 @@ const hosts: readonly Row[] = [
   ['OvnGatewayMoving', 'host-suffers'],
   ['OvnControllerRecomputing', 'host-suffers'],
   ['OvnPacketsLost', 'host-suffers'],
+  ['RackwatchStateLost', 'host-suffers'],
   ['RackwatchStateNotSaved', 'host-suffers'],
   ['HostDiskNearlyFull', 'host-suffers', { member: 'abydos', mountpoint: '/' }],
   ['HostClockFree', 'host-suffers', { member: 'langara' }],

@@ -6,7 +6,11 @@ import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
 import { configFile } from '../cli/program.ts';
 
-const load = (text: string) => ({ ...loadConfig(configFile(text), sources, insights), file: undefined });
+const load = (text: string) => ({
+  ...loadConfig(configFile(text), sources, insights),
+  file: undefined,
+  expectations: undefined,
+});
 const probes = (keys: string) => `sources: { probes: { ${keys} } }\n`;
 const top = (line: string) => `${probes('targets: ["tcp://h:1"]')}${line}`;
 const mail = (to: string, more = '') => top(`notify: [{ mail: { to: ${to}, from: a@b, server: "h:25" }, ${more} }]`);

@@ -17,6 +17,7 @@ export const start = (
   sourceNames: readonly string[] = [],
   limits = defaultLimits,
   clusterValues?: EvaluatorSettings['clusterValues'],
+  writesStateFile = stateFile !== undefined,
 ): Evaluator =>
   new Evaluator(
     {
@@ -28,8 +29,12 @@ export const start = (
       digests: Object.fromEntries(sourceNames.map((name) => [name, ''])),
       profiles: new Map(sources.map(({ name, profile }) => [name, profile])),
     } as EvaluatorSettings,
-    { log, writesStateFile: stateFile !== undefined },
+    { log, writesStateFile },
   );
+
+/** The evaluator of a process that only reads the state. */
+export const startReader = (stateFile: string): Evaluator =>
+  start(stateFile, undefined, [], undefined, undefined, false);
 
 /** Targets as the program has them after a cycle. Before the first one they are pending. */
 export const viewsOf = (observed: ObservedCluster, awaitsFirstRead = false): TargetView[] =>

@@ -70,7 +70,16 @@ export interface WatchedTarget {
 export const awaitsFirstRead = ({ isOutdated, lacksRecentRead }: WatchedTarget): boolean =>
   lacksRecentRead && !isOutdated;
 
-export interface CheckInput {
+export interface StateProblems {
+  /** The current errors of rackwatch's accesses to the state folder. */
+  readonly stateErrors?: readonly string[];
+  /** The stored files that were set aside, and that the owner has not deleted. */
+  readonly invalidStateFiles?: readonly string[];
+  /** When such a file took the memory with it on which older findings may rest. */
+  readonly memoryLostAtMs?: number | undefined;
+}
+
+export interface CheckInput extends StateProblems {
   readonly facts: FactsView;
   readonly nowMs: WallMs;
   readonly targets: readonly WatchedTarget[];
@@ -105,8 +114,6 @@ export interface CheckInput {
   /** Whether rackwatch has ever seen the thing. */
   readonly hasSeen: HasSeen;
   readonly remembered?: Remembered;
-  /** The current errors of rackwatch's accesses to the state folder. */
-  readonly stateErrors?: readonly string[];
   /** Why Alertmanager has not taken the weekly report that is due. */
   readonly reportError?: string | undefined;
   /** Undefined if nobody expects notifications. */

@@ -1,5 +1,6 @@
 import { thingOf } from '../../model/things.ts';
 import { defineFault, type FaultDefinition } from '../framework/definition.ts';
+import { plural } from '../framework/finding.ts';
 import { heldPerInstance } from '../framework/recordings.ts';
 import { promql, template } from '../framework/template.ts';
 import { rackwatchOverloaded } from './overload.ts';
@@ -83,10 +84,41 @@ const rackwatchStateNotSaved = defineFault({
     for: ['10m', 'rackwatch tries again at each change'],
     thingLabels: [],
     isPerReplica: true,
-    summary: 'rackwatch cannot write its state file',
+    summary: 'rackwatch cannot read or write its state',
     description: template`
-      rackwatch at {{ $labels.instance }} cannot write its state file (expectations.state_file). After its next restart,
-      it does not report things that are missing by then, and reports accepted faults again. Its log shows the reason.
+      rackwatch at {{ $labels.instance }} cannot use its state folder. It may miss crashes and missing parts, and report
+      accepted faults again. Its web UI and its log show the file and the reason.
+    `,
+    dashboard: ['rackwatch-self', 'Errors of the process'],
+  },
+});
+
+const rackwatchStateLost = defineFault({
+  name: 'RackwatchStateLost',
+  action: 'Restore the state of rackwatch, or delete the invalid files',
+  stableText: 'rackwatch has lost a part of its state',
+  check: {
+    part: 'watching',
+    find({ invalidStateFiles: files = [] }) {
+      if (files.length === 0) return [];
+      const text = `rackwatch has lost a part of its state: it has set ${plural(files.length, 'invalid file')} aside`;
+      const hint =
+        'Restore a backup. Or look for stopped instances and missing parts yourself, and delete these files.';
+      return [
+        { state: 'degraded', thing: thingOf('program', 'rackwatch'), name: 'stored files', text, hint, details: files },
+      ];
+    },
+  },
+  alert: {
+    file: 'rackwatch',
+    component: 'rackwatch',
+    severity: 'warning',
+    thingLabels: [],
+    isPerReplica: true,
+    summary: 'rackwatch has lost a part of its state',
+    description: template`
+      rackwatch at {{ $labels.instance }} has started without stored files whose content was invalid. It may no longer
+      report earlier crashes and missing parts. Restore a backup, or delete the files that its web UI lists.
     `,
     dashboard: ['rackwatch-self', 'Errors of the process'],
   },
@@ -125,5 +157,6 @@ export const processFaults: readonly FaultDefinition[] = [
   rackwatchLogLost,
   rackwatchOverloaded,
   rackwatchReportNotSent,
+  rackwatchStateLost,
   rackwatchStateNotSaved,
 ];

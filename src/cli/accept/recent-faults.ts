@@ -31,7 +31,7 @@ export function readRecentFaults({ sources, stateFiles }: Installation): RecentF
   const seen = uniqueBy(running.flatMap(({ faults }) => faults).toSorted(currentCausesFirst), findingKey);
   const known = uniqueBy([...seen, ...files.flatMap(({ faults }) => faults)], findingKey);
   const scopes = files.flatMap((file) => file.scopes ?? []);
-  if (running.length === 0) return { seen, known, scopes, gap: 'no running rackwatch uses this state file' };
+  if (running.length === 0) return { seen, known, scopes, gap: `no running rackwatch uses ${stateFiles[0]}` };
   const unread = sources.filter((source) => !running.some(({ completeSources }) => completeSources.includes(source)));
   const gap =
     unread.length === 0 ? undefined : `the running rackwatch does not know all faults of ${unread.join(', ')}`;

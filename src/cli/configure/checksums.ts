@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import * as z from 'zod';
-import { unreadableName } from '../../verdict/store/versioned-file.ts';
+import { invalidName } from '../../verdict/store/invalid-files.ts';
 
 export interface ChecksumLocation {
   readonly folder: string;
@@ -64,7 +64,7 @@ export const listPending = (location: ChecksumLocation): readonly string[] =>
 export const moveUnreadableAside = (location: ChecksumLocation): readonly string[] =>
   readBoth(location).flatMap(({ checksums, file }) => {
     if (checksums) return [];
-    const kept = unreadableName(file);
+    const kept = invalidName(file);
     renameSync(file, kept);
     return [relative(location.folder, kept)];
   });

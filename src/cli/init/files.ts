@@ -1,4 +1,4 @@
-import { accessSync, constants, existsSync, mkdirSync, readFileSync, renameSync, statSync } from 'node:fs';
+import { accessSync, constants, existsSync, lchownSync, mkdirSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { tryReadText } from '../../config/configured-file.ts';
 import { readYaml, validate } from '../../config/problems.ts';
@@ -82,7 +82,8 @@ function copyInto(folder: string, file: string, name: string): string {
 }
 
 export function createSecretsFolder(folder: string): void {
-  mkdirSync(join(folder, 'secrets'), { mode: 0o750, recursive: true });
+  const created = mkdirSync(join(folder, 'secrets'), { mode: 0o750, recursive: true });
+  if (created && process.getuid?.() === 0) lchownSync(created, statSync(folder).uid, -1);
 }
 
 /** Saves a secret under a name that no other secret has. @returns its path relative to the folder */

@@ -2,9 +2,7 @@ import type { Logger } from 'pino';
 import * as z from 'zod';
 import { disk } from '../../archive/disk.ts';
 import { archiveFile, createArchive } from '../../archive/folder.ts';
-import { replaceFile } from '../../verdict/store/line-file.ts';
-import { unreadFiles } from '../../verdict/store/stored-file.ts';
-import { readOrMoveAside, readVersioned } from '../../verdict/store/versioned-file.ts';
+import { readOrSetAside } from '../../verdict/store/versioned-file.ts';
 
 const FILE = 'reports.v1.json';
 const MAX_WEEKS = 60;
@@ -18,12 +16,10 @@ export class SentWeeks {
   list: readonly z.output<typeof sentWeek>[];
   #saved: SentWeeks['list'];
 
+  /** @throws if the file can't be read, because the report may have been sent. The sender tries again. */
   constructor(stateFile: string, log: Logger) {
-    const file = archiveFile(stateFile, FILE);
     this.stateFile = stateFile;
-    this.list = readOrMoveAside(file, () => readVersioned(file, fileSchema), log)?.sent ?? [];
-    // The sender tries again, so the other files need not be opened again.
-    if (unreadFiles.delete(file)) throw disk.hang;
+    this.list = readOrSetAside(archiveFile(stateFile, FILE), fileSchema, { log, isWriter: true })?.sent ?? [];
     this.#saved = this.list;
   }
 
@@ -31,7 +27,11 @@ export class SentWeeks {
   save(): void {
     if (this.list === this.#saved) return;
     createArchive(this.stateFile);
-    replaceFile(archiveFile(this.stateFile, FILE), JSON.stringify({ version: 1, sent: this.list.slice(-MAX_WEEKS) }));
+    disk.call(
+      'replace',
+      archiveFile(this.stateFile, FILE),
+      JSON.stringify({ version: 1, sent: this.list.slice(-MAX_WEEKS) }),
+    );
     this.#saved = this.list;
   }
 }

@@ -14,8 +14,8 @@ import { type InstanceStop, lxdFacts } from '../../sources/lxd/facts.ts';
 import type { GatewayFacts } from '../../sources/ovn/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { FileFailures } from '../store/stored-file.ts';
-import type { StoredEvents } from './file.ts';
-import { readEvents, readStops, writeEvents, writeStops } from './file.ts';
+import type { FileUser } from '../store/versioned-file.ts';
+import { type EventFiles, openEventFiles, type StoredEvents, writeInArchive } from './file.ts';
 import { markExplained } from './relations.ts';
 
 interface State extends StoredEvents {
@@ -28,29 +28,44 @@ interface State extends StoredEvents {
 /** Collects the messages of the systems, and keeps them across restarts. Only `update` changes the list. */
 export class EventList {
   readonly failures: FileFailures;
-  readonly #log: Logger;
-  readonly #isWriter: boolean;
+  readonly #user: FileUser;
   readonly #previews = new WeakMap<FactsView, { readonly state: State; readonly facts: FactsView }>();
   #state: State = { events: [], failedStarts: [], stops: [], messageIds: new Set(), gateways: [] };
   #written: StoredEvents | undefined = this.#state;
   #writtenStops: readonly Stop[] | undefined = this.#state.stops;
-  #stateFile: string | undefined;
+  #files: EventFiles | undefined;
 
   constructor(log: Logger, isWriter: boolean) {
-    this.#log = log;
-    this.#isWriter = isWriter;
     this.failures = new FileFailures(log);
+    this.#user = { log, isWriter, failures: this.failures };
+  }
+
+  /** Set while one of the files can't be read. */
+  get isUnread(): boolean {
+    return this.#files !== undefined && (this.#files.events.isUnread || this.#files.stops.isUnread);
   }
 
   /** The events at the new place take precedence. If it has none, the present ones move there. */
   storeBeside(stateFile: string): void {
-    if (stateFile === this.#stateFile) return;
-    this.#stateFile = stateFile;
-    const stored = readEvents(stateFile, this.#log, this.#isWriter);
-    const stops = readStops(stateFile, this.#log, this.#isWriter);
+    if (stateFile === this.#files?.stateFile) return;
+    this.#files = openEventFiles(stateFile, this.#user);
+    const stored = this.#files.events.read((late) => this.#addEarlier(late));
+    const stops = this.#files.stops.read((late) => this.#addEarlier(late))?.stops;
     this.#state = { ...this.#state, ...stored, stops: stops ?? this.#state.stops, messageIds: new Set() };
     this.#writtenStops = stops ?? (this.#state.stops.length === 0 ? this.#state.stops : undefined);
     this.#written = stored ?? (this.#state.events.length === 0 ? this.#state : undefined);
+  }
+
+  /** For a file that was unreadable at first. What has happened since takes precedence. */
+  #addEarlier({ events = [], failedStarts = [], stops = [] }: Partial<State>): void {
+    const state = this.#state;
+    const instanceOf = ({ instance }: InstanceRecord) => instance;
+    this.#state = {
+      ...state,
+      events: union(events, state.events, ({ id, thing }) => `${thing.id} ${id}`).sort((a, b) => b.atMs - a.atMs),
+      failedStarts: union(failedStarts, state.failedStarts, instanceOf),
+      stops: union(stops, state.stops, instanceOf),
+    };
   }
 
   /** The other times are from the clocks of the monitored systems. */
@@ -72,17 +87,15 @@ export class EventList {
     const { state } = this.#preview(facts, nowMs);
     const events = markExplained(state.events, findings);
     this.#state = { ...state, events };
-    const stateFile = this.#isWriter ? this.#stateFile : undefined;
-    const hasChanged = events !== this.#written?.events || state.failedStarts !== this.#written.failedStarts;
-    if (stateFile !== undefined && hasChanged) {
-      this.failures.attempt('write the events', () => writeEvents(stateFile, this.#state));
-      this.#written = this.#state;
-    }
-    if (stateFile !== undefined && state.stops !== this.#writtenStops) {
-      this.failures.attempt('write the stops of instances', () => writeStops(stateFile, this.#state.stops));
-      this.#writtenStops = state.stops;
-    }
+    if (this.#files && this.#user.isWriter) this.#save(this.#files);
     return events;
+  }
+
+  #save({ stateFile, ...files }: EventFiles): void {
+    const { events, failedStarts, stops } = this.#state;
+    const hasChanged = events !== this.#written?.events || failedStarts !== this.#written.failedStarts;
+    if (hasChanged && writeInArchive(stateFile, files.events, { events, failedStarts })) this.#written = this.#state;
+    if (stops !== this.#writtenStops && writeInArchive(stateFile, files.stops, { stops })) this.#writtenStops = stops;
   }
 
   #preview(facts: FactsView, nowMs: number) {
@@ -94,6 +107,10 @@ export class EventList {
     return preview;
   }
 }
+
+const union = <T>(earlier: readonly T[], later: readonly T[], keyOf: (item: T) => string): T[] => [
+  ...new Map([...earlier, ...later].map((item) => [keyOf(item), item])).values(),
+];
 
 const idOfStop = ({ atMs, instance }: InstanceStop): string => `${instance} ${atMs}`;
 

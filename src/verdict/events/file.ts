@@ -1,5 +1,5 @@
-import type { Logger } from 'pino';
 import * as z from 'zod';
+import { disk } from '../../archive/disk.ts';
 import { archiveFile, createArchive } from '../../archive/folder.ts';
 import { cleanTexts } from '../../engine/clean-text.ts';
 import { clusterParts } from '../../engine/cluster-part.ts';
@@ -10,8 +10,7 @@ import type { Stop } from '../../model/events/stops.ts';
 import type { ThingKind } from '../../model/things.ts';
 import { thingOf } from '../../model/things.ts';
 import { stopReasons } from '../../sources/lxd/facts.ts';
-import { replaceFile } from '../store/line-file.ts';
-import { readOrMoveAside, readVersioned } from '../store/versioned-file.ts';
+import { type FileFormat, type FileUser, VersionedFile } from '../store/versioned-file.ts';
 
 export interface StoredEvents {
   /** The newest first. */
@@ -44,26 +43,26 @@ const failedStartSchema = recordSchema.extend({ error: z.string(), isNew: z.bool
 
 const fileSchema = z.object({ events: z.array(eventSchema), failedStarts: z.array(failedStartSchema) });
 
-const fileOf = (stateFile: string): string => archiveFile(stateFile, 'events.v1.json');
-
-export const readEvents = (stateFile: string, log: Logger, isWriter: boolean): StoredEvents | undefined =>
-  readOrMoveAside(fileOf(stateFile), () => cleanTexts(readVersioned(fileOf(stateFile), fileSchema)), log, isWriter);
-
-export function writeEvents(stateFile: string, { events, failedStarts }: StoredEvents): void {
-  createArchive(stateFile);
-  replaceFile(fileOf(stateFile), JSON.stringify({ version: 1, events, failedStarts }));
-}
-
 const stopsSchema = z.object({ stops: z.array(recordSchema.extend({ reason: z.enum(stopReasons) })) });
 
-const stopsFileOf = (stateFile: string): string => archiveFile(stateFile, 'stops.v1.json');
+const eventsFormat: FileFormat<StoredEvents> = { name: 'the events', schema: fileSchema.transform(cleanTexts) };
 
-export function readStops(stateFile: string, log: Logger, isWriter: boolean): readonly Stop[] | undefined {
-  const file = stopsFileOf(stateFile);
-  return readOrMoveAside(file, () => cleanTexts(readVersioned(file, stopsSchema)), log, isWriter)?.stops;
-}
+const stopsFormat: FileFormat<{ readonly stops: readonly Stop[] }> = {
+  name: 'the stops of instances',
+  schema: stopsSchema.transform(cleanTexts),
+};
 
-export function writeStops(stateFile: string, stops: readonly Stop[]): void {
-  createArchive(stateFile);
-  replaceFile(stopsFileOf(stateFile), JSON.stringify({ version: 1, stops }));
-}
+export const openEventFiles = (stateFile: string, user: FileUser) => ({
+  stateFile,
+  events: new VersionedFile(archiveFile(stateFile, 'events.v1.json'), eventsFormat, user),
+  stops: new VersionedFile(archiveFile(stateFile, 'stops.v1.json'), stopsFormat, user),
+});
+
+export type EventFiles = ReturnType<typeof openEventFiles>;
+
+/** @returns false if the file is unread */
+export const writeInArchive = <Content>(stateFile: string, file: VersionedFile<Content>, content: Content): boolean =>
+  file.write((path) => {
+    createArchive(stateFile);
+    disk.call('replace', path, JSON.stringify({ version: 1, ...content }));
+  });

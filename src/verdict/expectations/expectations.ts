@@ -1,8 +1,6 @@
 import type { Logger } from 'pino';
-import { disk } from '../../archive/disk.ts';
 import type { ExpectationsConfig } from '../../config/expectations.ts';
 import type { Clock, ShiftTime } from '../../engine/clock.ts';
-import { describeError } from '../../engine/errors.ts';
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { type Emit, gauge } from '../../engine/metric.ts';
 import { waiverOf } from '../../model/inventories/address-things.ts';
@@ -13,9 +11,9 @@ import { listers as allListers } from '../../model/inventories/index.ts';
 import type { KnownThing, Lister, Remembered } from '../../model/inventories/things.ts';
 import type { FileFailures } from '../store/stored-file.ts';
 import { Learner, type Observation } from './learner.ts';
-import { matches, type Pattern, type ThingMemory } from './memory.ts';
+import { matches, type ThingMemory } from './memory.ts';
 import { isEntryOfReader } from './reader-memory.ts';
-import { takeAcceptances } from './state-file.ts';
+import type { State } from './state-file.ts';
 import { type StateContent, StateStore } from './state-store.ts';
 
 const expectedGauge = gauge('rackwatch_expected_things', {
@@ -64,8 +62,6 @@ export interface ExpectationsOptions {
  */
 export class Expectations {
   readonly #learner: Learner;
-  readonly #log: Logger;
-  readonly #writesStateFile: boolean;
   readonly #listers: readonly Lister[];
   readonly #clock: Pick<Clock, 'monotonic'> | undefined;
   readonly #store: StateStore;
@@ -74,11 +70,9 @@ export class Expectations {
   constructor({ clock, config, writesStateFile, listers = allListers, log }: ExpectationsOptions) {
     this.#clock = clock;
     this.#config = config;
-    this.#log = log;
-    this.#writesStateFile = writesStateFile;
     this.#listers = listers;
     this.#learner = new Learner(listers);
-    this.#store = new StateStore(log, writesStateFile);
+    this.#store = new StateStore(config.state_file, log, writesStateFile);
     this.#load();
   }
 
@@ -132,6 +126,11 @@ export class Expectations {
     return this.#learner.memory;
   }
 
+  /** Set while the state file can't be read. */
+  get isUnread(): boolean {
+    return this.#store.isUnread;
+  }
+
   get failures(): FileFailures {
     return this.#store.failures;
   }
@@ -174,10 +173,21 @@ export class Expectations {
   }
 
   #load(): void {
-    const state = this.#store.load(this.#config.state_file);
-    for (const thing of state.things) this.#learner.memory.put(thing);
-    this.#learner.sourceDigests = state.sources;
+    this.#add(this.#store.load((late) => this.#add(late)));
     this.#store.markSaved(this.#learner.memory);
+  }
+
+  /** If the file was unreadable at first, it is as after a restart, except that nothing new is forgotten. */
+  #add({ sources, things }: State): void {
+    const { memory } = this.#learner;
+    const missing = memory.allMissing();
+    // Without the stored entries, a reader may have taken a crash for an intended stop.
+    const subjectOf = ({ name, source, target }: KnownThing) => JSON.stringify([source, target, name]);
+    const guesses = [...memory.all()].filter(isEntryOfReader);
+    const stored = new Set(guesses.length > 0 ? things.filter(isEntryOfReader).map(subjectOf) : []);
+    for (const guess of guesses) if (stored.has(subjectOf(guess))) memory.remove(guess);
+    for (const thing of [...things, ...missing]) memory.put(thing);
+    this.#learner.sourceDigests = sources;
   }
 
   /**
@@ -191,7 +201,7 @@ export class Expectations {
   /** Forgets missing things that were accepted, or were deleted by their owner. */
   #forgetObsolete(facts: FactsView): void {
     const { state_file } = this.#config;
-    const acceptances = this.#writesStateFile ? this.#takeAcceptances(state_file) : [];
+    const acceptances = this.#store.takeAcceptances(state_file);
     const isAccepted = (thing: KnownThing) => acceptances.some((pattern) => matches(pattern, thing));
     const { memory } = this.#learner;
     if (acceptances.length > 0)
@@ -204,17 +214,5 @@ export class Expectations {
     const isConfigured = (thing: KnownThing) =>
       this.#config.expected.some((entry) => matches(entry, thing)) || learner.isConfigured(thing);
     learner.memory.forget(learner.memory.allMissing().filter((thing) => !isConfigured(thing) && isObsolete(thing)));
-  }
-
-  #takeAcceptances(file: string): readonly Pattern[] {
-    let taken: readonly Pattern[] = [];
-    try {
-      takeAcceptances(file, (patterns) => {
-        taken = patterns;
-      });
-    } catch (error) {
-      if (!disk.hang) this.#log.warn({ reason: describeError(error) }, 'cannot read the entries of `rackwatch accept`');
-    }
-    return taken;
   }
 }

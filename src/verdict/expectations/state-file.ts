@@ -5,9 +5,10 @@ import { disk } from '../../archive/disk.ts';
 import { cleanTexts } from '../../engine/clean-text.ts';
 import { describeError } from '../../engine/errors.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
+import { invalidName } from '../store/invalid-files.ts';
 import { appendLines, parseLines, splitLines } from '../store/line-file.ts';
-import { assertWasRead, readStored } from '../store/stored-file.ts';
-import { readVersioned, unreadableName } from '../store/versioned-file.ts';
+import { readStored } from '../store/stored-file.ts';
+import { type FileFormat, readVersioned } from '../store/versioned-file.ts';
 import type { Pattern } from './memory.ts';
 
 const thingKey = z.strictObject({ source: z.string(), target: z.string(), kind: z.string(), name: z.string() });
@@ -31,21 +32,24 @@ export interface State {
   readonly things: readonly KnownThing[];
 }
 
+/** Earlier releases stored names as the systems reported them. */
+export const stateFormat: FileFormat<State> = { name: 'state_file', schema: stateSchema.transform(cleanTexts) };
+
+export const emptyState: State = { sources: {}, things: [] };
+
 /**
  * Reads the state. Returns an empty state if the file does not exist.
  * @throws Error with the name of the file if it is unreadable or invalid
  */
 export function readState(file: string): State {
   try {
-    // Earlier releases stored names as the systems reported them.
-    return cleanTexts(readVersioned(file, stateSchema) ?? { sources: {}, things: [] });
+    return readVersioned(file, stateFormat.schema) ?? emptyState;
   } catch (error) {
     throw new Error(`${file}: cannot read the state file: ${describeError(error).slice(0, 200)}`, { cause: error });
   }
 }
 
 export function writeState(file: string, { sources, things }: State): void {
-  assertWasRead(file);
   disk.call('replaceDurably', file, `${JSON.stringify({ version: 1, sources, things })}\n`, dirname(file));
 }
 
@@ -65,25 +69,22 @@ export function stateFiles(file: string): readonly string[] {
 const acceptFile = (file: string): string => `${file}.accept`;
 
 export const appendAcceptances = (file: string, patterns: readonly Pattern[]): void =>
-  appendLines(acceptFile(file), patterns, file);
+  appendLines(acceptFile(file), patterns);
 
-/** Reads and removes the entries that `rackwatch accept` has written. Keeps a file with invalid lines. */
+/** Reads and removes the entries that `rackwatch accept` has written. Keeps a file with invalid lines. @throws an error of `Disk` */
 export function takeAcceptances(file: string, take: (patterns: readonly Pattern[]) => void): void {
   const takenFile = `${file}.accept.taken`;
   // A hang can have interrupted the previous call.
   if (!disk.call('exists', takenFile)) {
     if (!disk.call('exists', acceptFile(file))) return;
-    // Renames the file first, so that entries written in the meantime go to a new file.
+    // A file that can't be read keeps its name.
+    readStored(acceptFile(file));
+    // Entries that are written from now on go to a new file.
     disk.call('rename', acceptFile(file), takenFile);
   }
-  let isValid = false;
-  try {
-    const text = readStored(takenFile);
-    const patterns = parseLines(thingKey.partial(), text);
-    isValid = patterns.length === splitLines(text).length;
-    take(patterns);
-  } finally {
-    if (isValid) disk.call('remove', takenFile);
-    else disk.call('rename', takenFile, unreadableName(acceptFile(file)));
-  }
+  const text = readStored(takenFile);
+  const patterns = parseLines(thingKey.partial(), text);
+  take(patterns);
+  if (patterns.length === splitLines(text).length) disk.call('remove', takenFile);
+  else disk.call('rename', takenFile, invalidName(acceptFile(file)));
 }

@@ -1,9 +1,10 @@
 import type { Logger } from 'pino';
+import { disk } from '../../archive/disk.ts';
 import type { MonotonicMs } from '../../engine/clock.ts';
 import { FileFailures } from '../store/stored-file.ts';
-import { readOrMoveAside } from '../store/versioned-file.ts';
-import type { ThingMemory } from './memory.ts';
-import { readState, type State, writeState } from './state-file.ts';
+import { type FileUser, readOrSetAside, VersionedFile } from '../store/versioned-file.ts';
+import { type Pattern, ThingMemory } from './memory.ts';
+import { emptyState, type State, stateFormat, takeAcceptances, writeState } from './state-file.ts';
 
 /** Maximum delay before changes are written. There is no delay if the number of missing things changes. */
 const MAX_SAVE_DELAY_MS = 30_000;
@@ -16,21 +17,28 @@ export interface StateContent {
 /** Reads the state file, and writes it when something has changed. */
 export class StateStore {
   readonly failures: FileFailures;
-  readonly #log: Logger;
-  readonly #isWriter: boolean;
-  #file: string | undefined;
+  readonly #user: FileUser;
+  #file: VersionedFile<State>;
   /** The file last loaded or written. Differs from `#file` after a reload that changes `state_file`. */
-  #savedFile: string | undefined;
+  #savedFile: string;
   #hasSaved = false;
   #savedChangeCount = 0;
   #savedMissingCount = 0;
   #savedAtMs = Number.NEGATIVE_INFINITY;
+  #accepted: Pattern[] = [];
+  /** What the writing process had stored at the last look. */
+  #followed: { readonly fingerprint: string; readonly things: State['things'] } | undefined;
 
-  /** @param isWriter false for commands that only read the state */
-  constructor(log: Logger, isWriter: boolean) {
-    this.#log = log;
+  /** @param isWriter false for a process that only reads the state */
+  constructor(file: string, log: Logger, isWriter: boolean) {
     this.failures = new FileFailures(log);
-    this.#isWriter = isWriter;
+    this.#user = { log, isWriter, failures: this.failures };
+    this.#file = new VersionedFile(file, stateFormat, this.#user);
+    this.#savedFile = file;
+  }
+
+  get isUnread(): boolean {
+    return this.#file.isUnread;
   }
 
   /** Undefined before the first write. */
@@ -38,15 +46,9 @@ export class StateStore {
     return this.#hasSaved ? this.failures.messages.length === 0 : undefined;
   }
 
-  /** Returns an empty state if the file is unreadable. The writer keeps such a file under a new name. */
-  load(file: string): State {
-    this.#file = file;
-    this.#savedFile = file;
-    return this.#read(file);
-  }
-
-  #read(file: string): State {
-    return readOrMoveAside(file, () => readState(file), this.#log, this.#isWriter) ?? emptyState;
+  /** See `VersionedFile.read`. */
+  load(onLateRead: (state: State) => void): State {
+    return this.#file.read(onLateRead) ?? emptyState;
   }
 
   markSaved(memory: ThingMemory): void {
@@ -54,26 +56,52 @@ export class StateStore {
     this.#savedMissingCount = memory.missing().length;
   }
 
+  /** The missing things that were accepted since the last call. */
+  takeAcceptances(file: string): readonly Pattern[] {
+    this.failures.attempt('read the accepted things', () => {
+      // An acceptance must wait for the things that it names.
+      if (this.isUnread) return;
+      const add = (patterns: readonly Pattern[]) => (this.#accepted = this.#accepted.concat(patterns));
+      if (this.#user.isWriter) takeAcceptances(file, add);
+      else add(this.#listForgottenByWriter(file));
+    });
+    return this.#accepted.splice(0);
+  }
+
+  /** Only the writer gets the entries of `accept`, so a second process has to see their effect. */
+  #listForgottenByWriter(file: string): readonly Pattern[] {
+    const fingerprint = disk.call('fingerprint', file);
+    if (fingerprint === this.#followed?.fingerprint) return [];
+    const earlier = this.#followed?.things ?? [];
+    // The writer reports a file that is invalid or gone, and replaces it.
+    const things = readOrSetAside(file, stateFormat.schema, this.#user)?.things ?? earlier;
+    this.#followed = { fingerprint, things: things.filter(({ missingSinceMs }) => missingSinceMs !== undefined) };
+    const stored = new ThingMemory();
+    for (const thing of things) stored.put(thing);
+    return earlier.filter((thing) => !stored.has(thing));
+  }
+
   saveIfDue(file: string, content: StateContent, monotonicMs: MonotonicMs): void {
-    // After a reload, an unreadable file at the new path is moved aside too.
-    if (file !== this.#file) this.#read(file);
-    this.#file = file;
-    if (!this.#isWriter) return;
+    if (file !== this.#file.path) {
+      // After a reload, the file at the new path may be unreadable or invalid too.
+      this.#file = new VersionedFile(file, stateFormat, this.#user);
+      this.#file.read();
+    }
     const isChanged = file !== this.#savedFile || content.memory.changeCount !== this.#savedChangeCount;
-    if (!isChanged) return;
+    if (!this.#user.isWriter || !isChanged) return;
     const isUrgent = content.memory.missing().length !== this.#savedMissingCount;
     if (!isUrgent && monotonicMs - this.#savedAtMs < MAX_SAVE_DELAY_MS) return;
     this.#savedAtMs = monotonicMs;
-    this.#save(file, content);
+    this.#save(content);
   }
 
   close(content: StateContent): void {
-    if (this.#isWriter && this.#file !== undefined) this.#save(this.#file, content);
+    if (this.#user.isWriter) this.#save(content);
   }
 
-  #save(file: string, { memory, sources }: StateContent): void {
+  #save({ memory, sources }: StateContent): void {
     this.#hasSaved = true;
-    this.failures.attempt('write state_file', () => {
+    this.#file.write((file) => {
       if (file !== this.#savedFile || memory.changeCount !== this.#savedChangeCount)
         writeState(file, { sources, things: [...memory.all()] });
       this.#savedFile = file;
@@ -81,5 +109,3 @@ export class StateStore {
     });
   }
 }
-
-const emptyState: State = { sources: {}, things: [] };

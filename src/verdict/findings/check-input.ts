@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import type { CheckInput } from '../../checks/framework/check.ts';
+import type { CheckInput, StateProblems } from '../../checks/framework/check.ts';
 import { advanceCounts } from '../../checks/framework/counts.ts';
 import type { Limits } from '../../checks/framework/template.ts';
 import { counters } from '../../checks/index.ts';
@@ -40,7 +40,8 @@ export interface InputSettings {
 
 /** The part of the input that needs the stored files. */
 type Known = KnownThings &
-  Pick<CheckInput, 'facts' | 'nowMs' | 'outdated' | 'remembered' | 'reportError' | 'stateErrors'>;
+  StateProblems &
+  Pick<CheckInput, 'facts' | 'nowMs' | 'outdated' | 'remembered' | 'reportError'>;
 
 export function createCheckInput(
   settings: InputSettings,

@@ -26,6 +26,7 @@ const verdictFormat: StateFormat<StoredVerdict> = {
 export class LastVerdict {
   readonly #file: StateFile<StoredVerdict>;
   readonly #isWriter: boolean;
+  #late: StoredVerdict | undefined;
   readonly failures: FileFailures;
 
   constructor(log: Logger, isWriter = true) {
@@ -35,8 +36,15 @@ export class LastVerdict {
   }
 
   read(stateFile: string, nowMs: number): StoredVerdict | undefined {
-    const stored = this.#file.read(stateFile);
+    const stored = this.#file.read(stateFile, (late) => (this.#late = late));
     return stored && (this.#isWriter || Math.abs(nowMs - stored.atMs) < MAX_AGE_FOR_COMMANDS_MS) ? stored : undefined;
+  }
+
+  /** Returns the stored verdict once, if `read` has failed and a later attempt has succeeded. */
+  takeLateRead(): StoredVerdict | undefined {
+    const late = this.#late;
+    this.#late = undefined;
+    return late;
   }
 
   update(stateFile: string, stored: StoredVerdict): void {

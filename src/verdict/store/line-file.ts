@@ -1,10 +1,9 @@
-import { dirname } from 'node:path';
 import type { z } from 'zod';
 import { disk, isNotFound } from '../../archive/disk.ts';
 import { parseStoredJson } from '../../archive/stored-json.ts';
 import { cleanTexts } from '../../engine/clean-text.ts';
-import { assertWasRead, readStored, readWithSize } from './stored-file.ts';
-import { unreadableName } from './versioned-file.ts';
+import { invalidName } from './invalid-files.ts';
+import { readStored, readWithSize } from './stored-file.ts';
 
 // Files of JSON lines, to which commands append while `serve` reads and compacts them. They need no lock.
 
@@ -37,22 +36,14 @@ export const parseLines = <T>(schema: z.ZodType<T>, text: string): readonly T[] 
 
 const toText = (entries: readonly object[]): string => entries.map((entry) => `${JSON.stringify(entry)}\n`).join('');
 
-export function replaceFile(file: string, text: string): void {
-  assertWasRead(file);
-  disk.call('replace', file, text);
-}
-
 const MAX_ATTEMPTS = 5;
 
-/**
- * Appends the entries, and repeats that if the file was replaced in the meantime. If run as root, gives the file the
- * owner of the state file.
- */
-export function appendLines(file: string, entries: readonly object[], stateFile: string): void {
+/** Appends the entries, and repeats that if the file was replaced in the meantime. */
+export function appendLines(file: string, entries: readonly object[]): void {
   if (entries.length === 0) return;
   const text = toText(entries);
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-    disk.call('appendDurably', file, text, disk.call('exists', stateFile) ? stateFile : dirname(stateFile));
+    disk.call('appendDurably', file, text);
     if (`\n${readIfExists(file)}`.includes(`\n${text}`)) return;
   }
   throw new Error(`${file}: another program keeps replacing the file`);
@@ -69,18 +60,25 @@ export function compactLines(file: string, select: (text: string) => readonly ob
 
 const MAX_OBSOLETE_LINES = 200;
 
-/** Compacts the file if many of its lines have expired or were replaced. Keeps a copy if it has invalid ones. */
+interface LineFormat<T> {
+  readonly schema: z.ZodType<T>;
+  /** The lines that no later one replaces. */
+  readonly latest: (all: readonly T[]) => ReadonlyMap<string, T>;
+}
+
+/** Compacts the file if many of its lines have expired or were replaced, or if one is invalid. In that case, it keeps a copy. */
 export function compactExpired<T extends { readonly untilMs: number }>(
   file: string,
   lines: readonly T[],
-  { latest, schema }: { schema: z.ZodType<T>; latest: (all: readonly T[]) => ReadonlyMap<string, T> },
+  { hasInvalid, latest, schema }: LineFormat<T> & { readonly hasInvalid: boolean },
   nowMs: number,
 ): void {
   const select = (all: readonly T[]) => [...latest(all).values()].filter(({ untilMs }) => nowMs < untilMs);
-  if (lines.length <= MAX_OBSOLETE_LINES || lines.length - select(lines).length <= MAX_OBSOLETE_LINES) return;
+  const isLong = lines.length > MAX_OBSOLETE_LINES && lines.length - select(lines).length > MAX_OBSOLETE_LINES;
+  if (!isLong && !hasInvalid) return;
   compactLines(file, (text) => {
     const valid = parseLines(schema, text);
-    if (valid.length < splitLines(text).length) disk.call('replace', unreadableName(file), text);
+    if (valid.length < splitLines(text).length) disk.call('replace', invalidName(file), text);
     return select(valid);
   });
 }

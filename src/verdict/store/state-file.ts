@@ -1,16 +1,11 @@
 import type { Logger } from 'pino';
-import type * as z from 'zod';
 import { disk } from '../../archive/disk.ts';
-import { replaceFile } from './line-file.ts';
 import { FileFailures } from './stored-file.ts';
-import { readOrMoveAside, readVersioned } from './versioned-file.ts';
+import { type FileFormat, type FileUser, readVersioned, VersionedFile } from './versioned-file.ts';
 
-export interface StateFormat<Content> {
+export interface StateFormat<Content> extends FileFormat<Content> {
   /** Is appended to `expectations.state_file`. */
   readonly suffix: string;
-  /** For messages, such as `the history`. */
-  readonly name: string;
-  readonly schema: z.ZodType<Content>;
   /** The default is `JSON.stringify`. */
   readonly serialize?: (content: Content) => string;
   /** The part of the content whose change is written at once. */
@@ -23,26 +18,22 @@ export interface StateFormat<Content> {
 export class StateFile<Content extends { readonly atMs: number }> {
   readonly failures: FileFailures;
   readonly #format: StateFormat<Content>;
-  readonly #log: Logger;
-  readonly #isWriter: boolean;
-  #readPath: string | undefined;
+  readonly #user: FileUser;
+  #file: VersionedFile<Content> | undefined;
   #written: { readonly changeKey: string; readonly atMs: number } | undefined;
   #fingerprint = '';
 
-  /** @param isWriter false for a process that only reads the state. It leaves an unreadable file in place. */
   constructor(format: StateFormat<Content>, log: Logger, isWriter = true) {
     this.#format = format;
-    this.#log = log;
-    this.#isWriter = isWriter;
     this.failures = new FileFailures(log);
+    this.#user = { log, isWriter, failures: this.failures };
   }
 
-  /** Undefined if the file is missing or unreadable. An unreadable file is moved aside, so that no write replaces it. */
-  read(stateFile: string): Content | undefined {
-    const path = stateFile + this.#format.suffix;
-    this.#readPath = path;
+  /** See `VersionedFile.read`. */
+  read(stateFile: string, onLateRead?: (content: Content) => void): Content | undefined {
+    this.#file = new VersionedFile(stateFile + this.#format.suffix, this.#format, this.#user);
     this.#written = undefined;
-    return readOrMoveAside(path, () => readVersioned(path, this.#format.schema), this.#log, this.#isWriter);
+    return this.#file.read(onLateRead);
   }
 
   /** Reads what another process writes. Undefined if that has not changed. */
@@ -67,11 +58,10 @@ export class StateFile<Content extends { readonly atMs: number }> {
   }
 
   write(stateFile: string, content: Content): void {
-    const { changeKeyOf, name, serialize = JSON.stringify, suffix } = this.#format;
-    const path = stateFile + suffix;
-    // After a reload, an unreadable file at the new path is moved aside too.
-    if (path !== this.#readPath) this.read(stateFile);
-    this.#written = { changeKey: changeKeyOf(content), atMs: content.atMs };
-    this.failures.attempt(`write ${name}`, () => replaceFile(path, serialize(content)));
+    const { changeKeyOf, serialize = JSON.stringify, suffix } = this.#format;
+    // After a reload, the file at the new path may be unreadable or invalid too.
+    if (stateFile + suffix !== this.#file?.path) this.read(stateFile);
+    if (this.#file?.write((path) => disk.call('replace', path, serialize(content))))
+      this.#written = { changeKey: changeKeyOf(content), atMs: content.atMs };
   }
 }

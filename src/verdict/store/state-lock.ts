@@ -17,6 +17,8 @@ const holderSchema = z.object({
   /** The start of the process according to the kernel. Absent without /proc. */
   ticks: z.string().optional(),
   startedAtMs: z.number(),
+  /** The digests of its sources. A process with the same ones is a replica. */
+  setup: z.string().optional(),
 });
 
 export type Holder = z.output<typeof holderSchema>;
@@ -59,6 +61,7 @@ export class StateLock {
   #wasVisible = false;
   #changedAtS = 0;
   #renewAtS = 0;
+  #setup: string | undefined;
 
   constructor(stateFile: string, self = thisProcess) {
     this.#file = `${stateFile}.lock`;
@@ -80,11 +83,12 @@ export class StateLock {
   }
 
   /** Takes or renews the lock, unless another process holds it. @throws an error of `Disk` */
-  renew(): void {
-    if (this.other || process.uptime() < this.#renewAtS) return;
-    const text = JSON.stringify({ version: 1, ...this.#self, uptime: process.uptime() });
+  renew(setup?: string): void {
+    if (this.other || (process.uptime() < this.#renewAtS && setup === this.#setup)) return;
+    const text = JSON.stringify({ version: 1, ...this.#self, setup, uptime: process.uptime() });
     disk.call('replace', this.#file, text);
     this.#text = text;
+    this.#setup = setup;
     this.#renewAtS = process.uptime() + HEARTBEAT_S;
   }
 

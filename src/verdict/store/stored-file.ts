@@ -1,5 +1,5 @@
 import type { Logger } from 'pino';
-import { disk, readBytes } from '../../archive/disk.ts';
+import { readBytes } from '../../archive/disk.ts';
 import { describeError } from '../../engine/errors.ts';
 import { FileLimitError, MIB } from '../../engine/limited-file.ts';
 
@@ -8,13 +8,6 @@ const MAX_BYTES = 32 * MIB;
 const MAX_VALUES = 1_000_000;
 const MAX_LINES = 100_000;
 const MAX_DEPTH = 32;
-
-/** Files whose first read has hung. They must not be replaced, because the process does not know their content. */
-export const unreadFiles = new Set<string>();
-
-export function assertWasRead(file: string): void {
-  if (unreadFiles.has(file)) throw disk.hang ?? new Error(`${file} has not been read yet`);
-}
 
 /** Reads a file of JSON or JSON lines in the state folder. @throws FileLimitError, or an error of `Disk` */
 export const readStored = (file: string): string => readWithSize(file).text;

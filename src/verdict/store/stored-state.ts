@@ -1,3 +1,4 @@
+import { needsEvidence } from '../../checks/framework/evidence.ts';
 import type { DatedFinding } from '../../checks/framework/finding.ts';
 import { faultsByName } from '../../checks/index.ts';
 import { HOUR_MS } from '../../engine/units.ts';
@@ -64,6 +65,30 @@ export function restoreState(stored: StoredVerdict | undefined, nowMs: number): 
     activeAlerts: absentMs < timing.reboot.max ? restoreNotifiedAlerts(stored, findings) : new Map(),
     // Prometheus may not have scraped their reasons before the last process stopped.
     resolvedAlerts: restoreResolvedAlerts(absentMs < HOUR_MS ? stored.endedAlerts : []),
+  };
+}
+
+/**
+ * For a verdict that was unreadable at the start. Its findings continue with their starts, unless the next update
+ * refutes them. Its alerts and outages have been closed meanwhile, so only the faults that are left notify again.
+ */
+export function addLateVerdict(state: EvaluatorState, stored: StoredVerdict, nowMs: number): EvaluatorState {
+  const restored = restoreState(stored, nowMs);
+  const earlier = previousFindingsOf(restored).filter(needsEvidence);
+  const addTo = (verdict: PreviousVerdict): PreviousVerdict => ({
+    ...verdict,
+    parts: verdict.parts.map((part) => {
+      const all = [...part.findings, ...earlier.filter((finding) => finding.part === part.part)];
+      return { ...part, findings: [...new Map(all.map((finding) => [finding.key, finding])).values()] };
+    }),
+  });
+  const { resumption, verdict } = state;
+  return {
+    ...state,
+    verdict: verdict && addTo(verdict),
+    resumption: resumption && { ...resumption, before: addTo(resumption.before) },
+    storedStarts: restored.storedStarts,
+    counts: new Map([...restored.counts, ...state.counts]),
   };
 }
 

@@ -45,12 +45,11 @@ test('configure only writes the route on request, also for a shared Alertmanager
 });
 
 test.each([
-  ['pagerduty', expectations, 'a pager'],
-  ['pushover', expectations, 'a pager'],
-  ['heartbeat', expectations, 'a pager or a heartbeat'],
-  ['mail', {}, 'needs expectations.state_file'],
-])('check rejects a report by %s with %j', async (kind, state, message) => {
-  const { file } = createFolder({ notify: receiversOf([kind]).map(withReport), expectations: state });
+  ['pagerduty', 'a pager'],
+  ['pushover', 'a pager'],
+  ['heartbeat', 'a pager or a heartbeat'],
+])('check rejects a report by %s', async (kind, message) => {
+  const { file } = createFolder({ notify: receiversOf([kind]).map(withReport) });
   const { code, stderr } = await runCommand('check', '--config', file);
   expect([code, stderr]).toEqual([1, expect.stringContaining(`weekly_report: ${message}`)]);
 });

@@ -10,7 +10,8 @@ import type { ReportResponse } from '../../../src/http/responses/report.ts';
 import { weekAt } from '../../../src/report/weeks.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
 import { PARTIAL } from '../../../src/usage/measures.ts';
-import { readEvents } from '../../../src/verdict/events/file.ts';
+import { openEventFiles } from '../../../src/verdict/events/file.ts';
+import { FileFailures } from '../../../src/verdict/store/stored-file.ts';
 import { listFiles } from '../../cli/configure/folder.ts';
 import { listFields, listLostFields } from '../../released/fields.ts';
 import { LATEST_RELEASE, pathOf, read, releasesWith } from '../../released/releases.ts';
@@ -95,7 +96,9 @@ describe.each(releasesWith(ARCHIVE))('the archive of %s is read whole', (release
   test('events and failed starts', () => {
     const { events, failedStarts } = stored('events.v1.json');
     for (const list of [events, failedStarts]) expect(list).not.toHaveLength(0);
-    expect(readEvents(stateFile, log, true)).toMatchObject({ events, failedStarts });
+    expect(
+      openEventFiles(stateFile, { log, isWriter: true, failures: new FileFailures(log) }).events.read(),
+    ).toMatchObject({ events, failedStarts });
   });
 
   test('sent reports', () => {

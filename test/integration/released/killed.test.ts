@@ -3,12 +3,13 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { createLogger } from '../../../src/telemetry/logger.ts';
-import { readStops } from '../../../src/verdict/events/file.ts';
+import { openEventFiles } from '../../../src/verdict/events/file.ts';
 import { readState } from '../../../src/verdict/expectations/state-file.ts';
 import { HistoryFile } from '../../../src/verdict/history/history-file.ts';
 import { readSeenFaults } from '../../../src/verdict/silences/acceptances/seen-faults.ts';
 import { LastVerdict } from '../../../src/verdict/store/last-verdict.ts';
 import { StateLock } from '../../../src/verdict/store/state-lock.ts';
+import { FileFailures } from '../../../src/verdict/store/stored-file.ts';
 import { listFiles } from '../../cli/configure/folder.ts';
 import { listFields, listLostFields } from '../../released/fields.ts';
 import { CRASHED_INSTANCE, restartKilled, WITHOUT_ADDRESS } from '../../released/killed.ts';
@@ -27,7 +28,8 @@ describe.each(releasesWith(STATE))('the files of a killed process of %s', (relea
   const stored = (suffix = '') => JSON.parse(read(release, `${STATE}/state.json${suffix}`));
 
   test('the stops are read whole, with each reason', () => {
-    const stops = readStops(copyState(release, STATE), log, true);
+    const user = { log, isWriter: true, failures: new FileFailures(log) };
+    const stops = openEventFiles(copyState(release, STATE), user).stops.read()?.stops;
     expect(stops).toMatchObject(stored('.archive/stops.v1.json').stops);
     expect(new Set(stops?.map(({ reason }) => reason))).toEqual(new Set(['itself', 'maintenance', 'pause']));
   });

@@ -70,7 +70,7 @@ test.each(['{"events":', '{"version":2}'])('the file %s is kept, and does not st
   writeFileSync(`${stateFile}.archive/events.v1.json`, text);
   await restart();
   expect(read(withFailures(backup('second'))).events).toHaveLength(1);
-  expect(readdirSync(`${stateFile}.archive`)).toEqual(['events.v1.json', expect.stringContaining('.unreadable-')]);
+  expect(readdirSync(`${stateFile}.archive`)).toEqual(['events.v1.json', expect.stringContaining('.invalid-')]);
 });
 
 test('an error stands beside the incident that it precedes, and stays explained by a fault of its thing', () => {

@@ -313,14 +313,14 @@ test('ignores invalid lines among the acceptances', () => {
   expect(see(it, lacking)).toEqual(['box b1 disc b/1']);
 });
 
-test('renames an unreadable state file, except in commands that only read', () => {
+test('renames an invalid state file, except in commands that only read', () => {
   writeFileSync(file, '{"version":2}');
   start({}, false);
   expect(readdirSync(dirname(file))).toEqual(['state.json']);
   const it = start();
   see(it, complete);
   it.close();
-  const [renamed = ''] = readdirSync(dirname(file)).filter((name) => name.startsWith('state.json.unreadable-'));
+  const [renamed = ''] = readdirSync(dirname(file)).filter((name) => name.startsWith('state.json.invalid-'));
   expect(readFileSync(join(dirname(file), renamed), 'utf8')).toBe('{"version":2}');
   expect(warned.join()).toContain(renamed);
   expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ version: 1 });

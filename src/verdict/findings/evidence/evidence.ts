@@ -8,6 +8,7 @@ import {
 } from '../../../checks/framework/finding.ts';
 import type { TargetView } from '../../../engine/target.ts';
 import type { KnownThing } from '../../../model/inventories/things.ts';
+import { thingId } from '../../../model/things.ts';
 import type { Cluster } from './after-restart.ts';
 import { gapsAfterRestart, withUndiscovered } from './after-restart.ts';
 import { type Gap, hasGap, type Variant, withLostFacts, withoutOldFacts, withoutSamples } from './gaps.ts';
@@ -19,6 +20,8 @@ export interface EvidenceInput extends Cluster {
   readonly views: readonly TargetView[];
   readonly undiscovered: readonly KnownThing[];
   readonly nowMs: number;
+  /** The stored memory is one more read that can fail. A finding that began before this time may rest on it. */
+  readonly lacksMemoryBeforeMs: number;
   /** The last verdict. */
   readonly past: {
     readonly atMs: number;
@@ -62,11 +65,12 @@ export class EvidenceOfReads implements Evidence {
   }
 
   ofLost(finding: DatedFinding): OldEvidence | undefined {
-    if (!this.#hasGaps) return undefined;
     const { nowMs, past } = this.#input;
     const { key, oldEvidence } = finding;
+    const memoryGaps = this.#memoryGapsOf(finding);
+    if (!this.#hasGaps && memoryGaps.length === 0) return undefined;
     const variant = this.#variantFor(key);
-    const gaps = variant?.gaps ?? gapsAfterRestart(finding, past, this.#expectedViews, this.#input);
+    const gaps = variant?.gaps ?? [...gapsAfterRestart(finding, past, this.#expectedViews, this.#input), ...memoryGaps];
     const isOverLimit = oldEvidence?.isExpired && this.#results.size >= MAX_RUNS_FOR_EXPIRED;
     if (gaps.length === 0 || (variant && !isOverLimit && !this.#shows(variant, finding))) return undefined;
     const readAtMs = oldEvidence?.readAtMs ?? past.atMs - ageOf(gaps);
@@ -92,6 +96,14 @@ export class EvidenceOfReads implements Evidence {
       lastSeenIn.set(key, copy);
     }
     return lastSeenIn;
+  }
+
+  /** A finding that this process has seen itself doesn't need what is stored. */
+  #memoryGapsOf({ key, sinceMs }: DatedFinding): readonly Gap[] {
+    const { lacksMemoryBeforeMs, past, views } = this.#input;
+    if (sinceMs >= lacksMemoryBeforeMs || past.lastSeenIn.has(key)) return [];
+    const maxAgeMs = views.reduce((max, view) => Math.max(max, view.maxAgeMs), 0);
+    return [{ id: thingId('program', 'rackwatch'), ageMs: 0, maxAgeMs }];
   }
 
   /** Undefined for a finding of an earlier process. */

@@ -35,21 +35,26 @@ export interface AcceptanceLines {
 export const noLines: AcceptanceLines = { entries: [], scopes: [] };
 
 export interface StoredLines extends AcceptanceLines {
-  readonly invalidCount: number;
+  readonly hasInvalidEntries: boolean;
+  readonly hasInvalidScopes: boolean;
 }
 
 export function readLines(stateFile: string): StoredLines {
   // In the opposite order of `writeLines`, so that no entry is read without its scope.
   const [entryText, scopeText] = [readIfExists(entryFile(stateFile)), readIfExists(scopeFile(stateFile))];
   const [entries, scopes] = [parseLines(entrySchema, entryText), parseLines(scopeSchema, scopeText)];
-  const lineCount = splitLines(entryText).length + splitLines(scopeText).length;
-  return { entries, scopes, invalidCount: lineCount - entries.length - scopes.length };
+  return {
+    entries,
+    scopes,
+    hasInvalidEntries: entries.length < splitLines(entryText).length,
+    hasInvalidScopes: scopes.length < splitLines(scopeText).length,
+  };
 }
 
 export function writeLines(stateFile: string, { entries, scopes }: AcceptanceLines): void {
-  appendLines(scopeFile(stateFile), scopes, stateFile);
+  appendLines(scopeFile(stateFile), scopes);
   const releasedFields = entries.map(({ check, state, thing, untilMs }) => ({ check, thing, untilMs, state }));
-  appendLines(entryFile(stateFile), releasedFields, stateFile);
+  appendLines(entryFile(stateFile), releasedFields);
 }
 
 /** Changes whenever one of the files does. */
@@ -85,7 +90,9 @@ export function appendAcceptances(stateFile: string, acceptances: readonly Accep
   writeLines(stateFile, { entries: acceptances, scopes });
 }
 
-export function compactIfDue(stateFile: string, { entries, scopes }: AcceptanceLines, nowMs: number): void {
-  compactExpired(entryFile(stateFile), entries, { schema: entrySchema, latest: latestEntries }, nowMs);
-  compactExpired(scopeFile(stateFile), scopes, { schema: scopeSchema, latest: latestScopes }, nowMs);
+export function compactIfDue(stateFile: string, stored: StoredLines, nowMs: number): void {
+  const entryFormat = { schema: entrySchema, latest: latestEntries, hasInvalid: stored.hasInvalidEntries };
+  const scopeFormat = { schema: scopeSchema, latest: latestScopes, hasInvalid: stored.hasInvalidScopes };
+  compactExpired(entryFile(stateFile), stored.entries, entryFormat, nowMs);
+  compactExpired(scopeFile(stateFile), stored.scopes, scopeFormat, nowMs);
 }

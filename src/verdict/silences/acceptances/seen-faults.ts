@@ -144,7 +144,12 @@ export class SeenFaults {
   #open(stateFile: string, nowMs: number): void {
     this.close();
     this.#stateFile = stateFile;
-    const stored = this.#file.read(stateFile);
+    const stored = this.#file.read(stateFile, (late) => {
+      const keys = new Set(this.#faults.map(findingKey));
+      this.#faults = this.#faults.concat(
+        recentPart(late, nowMs).faults.filter((fault) => !keys.has(findingKey(fault))),
+      );
+    });
     this.#faults = stored ? recentPart(stored, nowMs).faults : [];
   }
 }

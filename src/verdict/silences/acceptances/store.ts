@@ -10,6 +10,7 @@ import {
   latestScopes,
   noLines,
   readLines,
+  type StoredLines,
   toAcceptances,
   writeLines,
 } from './files.ts';
@@ -18,7 +19,7 @@ import {
 export class AcceptanceStore {
   readonly #log: Logger;
   readonly #isWriter: boolean;
-  #stored: AcceptanceLines = noLines;
+  #stored: StoredLines = { ...noLines, hasInvalidEntries: false, hasInvalidScopes: false };
   #fingerprint: string | undefined;
   /** Lines that have taken effect, but could not be written. */
   #unsaved: AcceptanceLines = noLines;
@@ -58,8 +59,9 @@ export class AcceptanceStore {
   #refresh(stateFile: string): void {
     const fingerprint = fingerprintOf(stateFile);
     if (fingerprint === this.#fingerprint) return;
-    const { invalidCount, ...lines } = readLines(stateFile);
-    if (invalidCount > 0) this.#log.warn({ lines: invalidCount }, 'ignoring invalid lines of the accepted findings');
+    const lines = readLines(stateFile);
+    if (lines.hasInvalidEntries || lines.hasInvalidScopes)
+      this.#log.warn('ignoring invalid lines of the accepted findings');
     // A new command takes precedence over an inherited acceptance that is not written yet.
     const known = new Set(this.#stored.entries.map((entry) => JSON.stringify(entry)));
     const commanded = new Set(lines.entries.filter((entry) => !known.has(JSON.stringify(entry))).map(findingKey));

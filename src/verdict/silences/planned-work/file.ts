@@ -41,7 +41,7 @@ export const readPlannedWork = (stateFile: string, nowMs: number): readonly Plan
 /** Replaces the announcement for the same thing. With the end 0, it only ends that one. */
 export function appendPlannedWork(stateFile: string, { name, thing, untilMs }: PlannedWork): void {
   readLines(fileOf(stateFile), 1);
-  appendLines(fileOf(stateFile), [{ version: 1, thing, name, untilMs }], stateFile);
+  appendLines(fileOf(stateFile), [{ version: 1, thing, name, untilMs }]);
 }
 
 /** Reads the announcements when their file has changed. No error of the file is thrown. */
@@ -49,6 +49,7 @@ export class PlannedWorkStore {
   readonly failures: FileFailures;
   readonly #log: Logger;
   #lines: readonly PlannedWork[] = [];
+  #hasInvalid = false;
   #fingerprint: string | undefined;
 
   constructor(log: Logger) {
@@ -63,7 +64,12 @@ export class PlannedWorkStore {
 
   compact(stateFile: string, nowMs: number): void {
     this.failures.attempt('write the planned work', () =>
-      compactExpired<PlannedWork>(fileOf(stateFile), this.#lines, { schema, latest }, nowMs),
+      compactExpired<PlannedWork>(
+        fileOf(stateFile),
+        this.#lines,
+        { schema, latest, hasInvalid: this.#hasInvalid },
+        nowMs,
+      ),
     );
   }
 
@@ -73,7 +79,7 @@ export class PlannedWorkStore {
     const text = readLines(file);
     this.#lines = parseLines(schema, text);
     this.#fingerprint = fingerprint;
-    const invalidCount = splitLines(text).length - this.#lines.length;
-    if (invalidCount > 0) this.#log.warn({ lines: invalidCount }, 'ignoring invalid lines of the planned work');
+    this.#hasInvalid = this.#lines.length < splitLines(text).length;
+    if (this.#hasInvalid) this.#log.warn('ignoring invalid lines of the planned work');
   }
 }

@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import { disk } from '../../../../src/archive/disk.ts';
-import { appendAcceptances, takeAcceptances } from '../../../../src/verdict/expectations/state-file.ts';
+import { appendAcceptances, readState, takeAcceptances } from '../../../../src/verdict/expectations/state-file.ts';
 import { clusterWith, Serving } from '../../../archive/serving.ts';
 import { seed } from '../../../support/seed.ts';
 import { temporaryFile } from '../../../support/temporary.ts';
@@ -20,7 +20,7 @@ function hangAfter(calls: number): void {
   vi.spyOn(disk, 'call').mockImplementation((name, ...args) => {
     const run = () => Reflect.apply(realCall, disk, [name, ...args]);
     if (count++ !== calls) return run();
-    if (name !== 'read' && name !== 'listFolders') run();
+    if (!['read', 'listFolders', 'listNames'].includes(name)) run();
     disk.hang = new Error('it hangs');
     throw disk.hang;
   });
@@ -76,18 +76,18 @@ test('a stop directly after a hang stores what has waited', async () => {
 test('a hang at any point of the start replaces no file that has not been read', () => {
   for (let calls = 0; calls < 30; calls++) {
     const serving = new Serving().pass(1).pass(6, down, 2).pass(1);
-    const state = readFileSync(serving.stateFile, 'utf8');
+    const state = readState(serving.stateFile);
     serving.records.close();
     hangAfter(calls);
     serving.restart(1, 'KILL').pass(2);
     recover();
     expect(errorsOf(serving.pass(1))).toEqual([]);
-    expect(readFileSync(serving.stateFile, 'utf8')).toBe(state);
+    expect(readState(serving.stateFile)).toEqual(state);
     expect(readFileSync(`${serving.stateFile}.history`, 'utf8')).toContain('p/web');
   }
 });
 
-test.each([0, 1, 2, 3, 4])('an accepted thing survives a hang after %i calls', (calls) => {
+test.each([0, 1, 2, 3, 4, 5])('an accepted thing survives a hang after %i calls', (calls) => {
   const stateFile = temporaryFile('state.json');
   const take = vi.fn();
   appendAcceptances(stateFile, [{ name: 'a' }]);
@@ -101,7 +101,7 @@ test.each([0, 1, 2, 3, 4])('an accepted thing survives a hang after %i calls', (
 test
   .skipIf(process.platform === 'win32')
   .each([
-    ...['.new', '.verdict.new', '.history.new', '.seen.new', '.accepted', '.accepted-scope'],
+    ...['.verdict', '.history', '.seen', '.accepted', '.accepted-scope'],
     ...['uptime', 'incidents'].map((name) => `.archive/2026-12-21/${name}.v1.jsonl`),
   ])('a pipe as STATE%s is a finding until it is deleted, and costs no record', (suffix) => {
   const serving = new Serving();
@@ -111,6 +111,6 @@ test
   expect(errorsOf(serving.pass(1).pass(10, down).pass(16)).join()).toContain(pipe);
   rmSync(pipe);
   expect(errorsOf(serving.pass(1))).toEqual([]);
-  expect(existsSync(pipe.replace(/\.new$/, ''))).toBe(!suffix.startsWith('.accepted'));
+  expect(existsSync(pipe)).toBe(!suffix.startsWith('.accepted'));
   expect(serving.restart(0).pass(0).minutesOf('p/web')).toEqual({ up: 18, down: 10 });
 });
