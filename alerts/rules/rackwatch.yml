@@ -804,8 +804,8 @@ groups:
           fault_period: *rackwatch-fault_period-2
           end_reason: *rackwatch-end_reason-2
 
-      # Fires when: A stored file had invalid content or was from a newer release, so rackwatch has renamed it to
-      #   `NAME.invalid-DATE` and gone on without it.
+      # Fires when: A stored file had invalid content or was from a newer release, so rackwatch has set it aside and gone
+      #   on without it.
       # Delay: none. Key: RackwatchStateLost.for
       - alert: RackwatchStateLost
         expr: rackwatch:rackwatch_alert:per_replica{alertname="RackwatchStateLost"}
@@ -819,8 +819,8 @@ groups:
             rackwatch at {{ $labels.instance }} has started without stored files whose content was invalid. It may no longer
             report earlier crashes and missing parts. Restore a backup, or delete the files that its web UI lists.
           runbook_url: /runbooks/RackwatchStateLost.md
-          dashboard_url: /d/rackwatch-self
-          dashboard_panel: "62497" # Errors of the process
+          dashboard_url: /d/rackwatch-cluster
+          dashboard_panel: "59633" # Faults
           verdict: *rackwatch-verdict
           last_seen: *rackwatch-last_seen
           last_seen_local: *rackwatch-last_seen_local

@@ -120,7 +120,7 @@ const rackwatchStateLost = defineFault({
       rackwatch at {{ $labels.instance }} has started without stored files whose content was invalid. It may no longer
       report earlier crashes and missing parts. Restore a backup, or delete the files that its web UI lists.
     `,
-    dashboard: ['rackwatch-self', 'Errors of the process'],
+    dashboard: ['rackwatch-cluster', 'Faults'],
   },
 });
 

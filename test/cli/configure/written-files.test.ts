@@ -80,6 +80,6 @@ test.each(['{"main.yml": ', '{"version": 2}'])('the checksums %s are moved aside
   const { contents, folder, write } = createDestination();
   writeFileSync(join(folder, '.checksums.json'), text);
   const [name = ''] =
-    /\.checksums\.json\.unreadable\S+(?=\. )/.exec(describeOutcomes(write('a', 'one'), folder).join()) ?? [];
+    /\.checksums\.json\.invalid\S+(?=\. )/.exec(describeOutcomes(write('a', 'one'), folder).join()) ?? [];
   expect(contents()[name]).toBe(text);
 });

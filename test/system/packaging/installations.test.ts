@@ -55,7 +55,7 @@ describeLab('debian package', () => {
         version: /^rackwatch_build_info.*\bversion="(.+?)"/m.exec(await get('/metrics'))?.[1],
         since: await until(async () => startOfFault.exec(await get('/metrics'))?.[1], { what: 'the fault' }),
         files: await inside('find /etc/rackwatch /etc/default/rackwatch -type f | sort | xargs sha256sum'),
-        unreadable: await inside('find /var/lib/rackwatch -name "*.unreadable-*"'),
+        unreadable: await inside('find /var/lib/rackwatch -name "*.invalid-*"'),
       };
     };
     const before = await observe();

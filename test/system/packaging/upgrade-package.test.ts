@@ -101,7 +101,7 @@ async function step(site: Site, command: string, newFault: string): Promise<void
   expect(now.archive).toEqual(expect.arrayContaining([...before.archive]));
   for (const { check, fromMs, thing, toMs } of before.history)
     if (toMs) expect(now.history).toContainEqual(expect.objectContaining({ check, thing, fromMs, toMs }));
-  expect(listFiles(site.hostPath(STATE_FOLDER)).join()).not.toContain('.unreadable-');
+  expect(listFiles(site.hostPath(STATE_FOLDER)).join()).not.toContain('.invalid-');
   expect(readFileSync(site.hostPath(ALERTMANAGER_FILE), 'utf8')).toContain('repeat_interval: 2s');
 }
 

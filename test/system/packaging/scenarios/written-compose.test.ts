@@ -1,4 +1,4 @@
-import { chownSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { chownSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { runCommand } from '../../../cli/run-command.ts';
@@ -27,13 +27,8 @@ describeLab(['newest compose', 'newest alertmanager', 'bundle'], () => {
     onTestFinished(host.stop);
     const [file, state] = [join(host.folder, 'rackwatch.yaml'), join(host.folder, 'state')];
     const { bmc } = JSON.parse(readFileSync(file, 'utf8').replaceAll('/etc/rackwatch/', '')).sources;
-    const settings = {
-      notify: [{ heartbeat: { url_file: 'ping' } }],
-      expectations: { state_file: 'state/state.json' },
-    };
-    writeFileSync(file, JSON.stringify({ sources: { bmc }, ...settings }));
+    writeFileSync(file, JSON.stringify({ sources: { bmc }, notify: [{ heartbeat: { url_file: 'ping' } }] }));
     writeFileSync(join(host.folder, 'ping'), 'http://127.0.0.1:8080/ping\n', { mode: 0o600 });
-    mkdirSync(state);
     expect(await runCommand('configure', '--config', file)).toMatchObject({ code: 0, stderr: '' });
 
     const services = Object.entries(await resolveServices(['--project-directory', host.folder]));
@@ -69,5 +64,11 @@ describeLab(['newest compose', 'newest alertmanager', 'bundle'], () => {
     const countScrapes = async (port: number) =>
       JSON.parse(await ask(port, `/api/v1/query?query=${query}`)).data.result.length;
     for (const port of [9090, 9091]) await wait('their own scrapes', async () => (await countScrapes(port)) === 4);
+    // Their common configuration is read-only, and names no state file.
+    for (const port of [9947, 9948]) {
+      const metrics = await host.ask(`http://127.0.0.1:${port}/metrics`);
+      expect(metrics).toMatch(/^rackwatch_expectations_saved 1$/m);
+      expect(metrics).not.toContain('check="RackwatchStateNotSaved"');
+    }
   });
 });
