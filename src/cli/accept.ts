@@ -30,7 +30,10 @@ export async function accept(options: CliOptions, first = '', second = ''): Prom
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOSPC') requireFreeSpace(installation.stateFiles);
     const folder = dirname(config.expectations.state_file);
-    if (isNotFound(error)) throw new Error(`${folder} does not exist, so no rackwatch has run with this state folder`);
+    if (isNotFound(error))
+      throw new Error(
+        `${folder} does not exist: start serve first, or set expectations.state_file to the file that it uses`,
+      );
     throw error;
   }
 }

@@ -14,7 +14,7 @@ const serverBack = lxd({ instances: [instance('web', 'b', crash)] });
 
 function serve() {
   const logged: Record<string, string>[] = [];
-  const evaluator = start(undefined, pino({ level: 'debug' }, { write: (line) => logged.push(JSON.parse(line)) }));
+  const evaluator = start(undefined, pino({ level: 'info' }, { write: (line) => logged.push(JSON.parse(line)) }));
   let nowMs = Date.UTC(2026, 0);
   /** Reads every 15 s, and returns each result. */
   const hold = (observed: ObservedCluster, seconds: number) =>
