@@ -520,7 +520,7 @@ groups:
       # Fires when: An instance stopped while rackwatch received no events, so rackwatch can't tell a crash from a
       #   requested stop.
       # Delay: 5m (4m in rackwatch, then 1m in the rule). Key: InstanceStopUnexplained.for
-      # rackwatch exposes the series from four minutes after the stop until a day after it.
+      # rackwatch exposes the series from four minutes after the stop.
       - alert: InstanceStopUnexplained
         expr: lxd:rackwatch_alert:merged{alertname="InstanceStopUnexplained"}
         for: 1m # five minutes in all, as for a requested stop
@@ -532,7 +532,7 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceStopUnexplained', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The instance stopped on {{ $labels.member }} while rackwatch received no events. If nobody stopped it, read its
-            console log, and then start it. If it stops regularly, set user.rackwatch.may_stop=true on it.
+            console log, and then start it. If it may stay stopped, set user.rackwatch.may_stop=true on it.
           runbook_url: /runbooks/InstanceStopUnexplained.md
           dashboard_url: /d/rackwatch-instances
           dashboard_panel: "59633" # Faults

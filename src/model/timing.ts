@@ -1,4 +1,4 @@
-import { DAY_MS, HOUR_MS, MINUTE_MS, WEEK_MS } from '../engine/units.ts';
+import { HOUR_MS, MINUTE_MS, WEEK_MS } from '../engine/units.ts';
 
 /*
  * The delays that decide when a notification is sent, in milliseconds. Each has one purpose, even if another one has the
@@ -38,10 +38,8 @@ export const timing = {
     established: HOUR_MS,
     /** A shorter interruption doesn't restart that time for a port. It covers a lost round of probes, or a restart of the service. */
     maxGap: 2 * MINUTE_MS,
-    /** After a longer stop, the ports and addresses of an instance are no longer expected. It is longer than a backup, and shorter than a night. */
+    /** After a longer stop, an instance, its ports and its addresses need another hour to be expected. It is longer than a backup, and shorter than a night. */
     maxPause: 6 * HOUR_MS,
-    /** An unexplained stop becomes a note after this time. An owner who leaves the instance stopped after the warning wants it that way. */
-    forgetStop: DAY_MS,
   },
   outage: {
     /** An outage begins when a trigger has lasted this long. That is three scrapes, even if the first one waited for a silent target. */
@@ -104,8 +102,6 @@ export const timing = {
   silence: {
     /** An accepted outage is forgotten after it has been healthy for this time. A flapping service fails again sooner. */
     endAfterHealthy: HOUR_MS,
-    /** An instance that planned work has left stopped is reported for this time. An owner who ignores that wants it stopped. */
-    reminder: DAY_MS,
     /** Longest planned work. A typing error in its end must not silence anything for months. */
     maxWork: WEEK_MS,
   },

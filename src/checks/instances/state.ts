@@ -10,6 +10,7 @@ import {
 import { instancesWithoutDestination, isPinnedToMember } from '../../model/redundancy/survival/destinations.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
+import { probesFacts } from '../../sources/probes/facts.ts';
 import { withSeveralServers, withVirtualMachines } from '../framework/applies.ts';
 import {
   defineFault,
@@ -51,6 +52,7 @@ const instanceDown = defineFault({
   check: {
     part: 'instances',
     needs: { source: lxdFacts, collectors: ['instances'], subject: 'the state of the instances' },
+    restsOn: probesFacts,
     find: findDownInstances,
   },
   alert: {

@@ -118,6 +118,7 @@ const hints = {
     'It was not started again after the planned work',
     'They were not started again after the planned work',
   ],
+  probed: ['It is stopped, but a configured probe needs it', 'They are stopped, but configured probes need them'],
   maintenance: ['An evacuation or a restore has left it stopped', 'An evacuation or a restore has left them stopped'],
   noAutostart: [
     'With boot.autostart=false, it does not start with its server',
@@ -142,6 +143,7 @@ function describeReason(instance: InstanceFacts, isKnown: boolean): Partial<Faul
   if (instance.isLeftStopped) return { hint: hints.leftStopped[0] };
   if (stopReason === 'maintenance') return { hint: hints.maintenance[0] };
   if (stopReason === 'pause') return { text: `${name} was paused, and is frozen`, plural: 'instances were paused' };
+  if (instance.isMissedByProbe && state === 'stopped') return { hint: hints.probed[0] };
   if (state === 'frozen') return { text: `${name} is frozen`, plural: 'instances are frozen' };
   if (state === 'stopped' && lastPowerRunning && autostart === false) return { hint: hints.noAutostart[0] };
   if (state !== 'error' || !isKnown) return {};

@@ -8,21 +8,20 @@ import { template } from '../framework/template.ts';
 import { commandToStart } from './commands.ts';
 import { instanceFields } from './stopped.ts';
 
-const findUnexplainedStops = ({ facts, nowMs }: CheckInput): readonly Fault[] =>
+const findUnexplainedStops = ({ facts }: CheckInput): readonly Fault[] =>
   (knownInstances(facts) ?? [])
     .filter(({ hangingStart, stopReason }) => stopReason === 'unknown' && !hangingStart)
     .map((instance) => {
       const fields = instanceFields(instance);
-      const isNote = nowMs - (instance.stoppedAtMs ?? nowMs) >= timing.instance.forgetStop;
       return {
         ...fields,
         // A later failure of its server must not pass for the reason.
         dependsOn: [],
-        state: isNote ? 'info' : 'broken',
+        state: 'broken',
         text: `${fields.name} has stopped for an unknown reason`,
         plural: 'instances have stopped for an unknown reason',
         hint: 'rackwatch saw no stop request, so this may be a crash',
-        isOutOfService: !isNote,
+        isOutOfService: true,
         mayBeRequested: true,
       };
     });
@@ -39,15 +38,13 @@ export const instanceStopUnexplained = defineFault({
     file: 'lxd',
     component: 'instances',
     severity: 'warning',
-    comment: ['rackwatch exposes the series from four minutes after the stop until a day after it.'],
+    comment: ['rackwatch exposes the series from four minutes after the stop.'],
     for: ['1m', 'five minutes in all, as for a requested stop'],
     labels: mutedWithMember,
-    firesFor: (findings) =>
-      findings.filter(({ check, isOutOfService }) => check === 'InstanceStopUnexplained' && isOutOfService),
     summary: '{{ $labels.name }} has stopped for an unknown reason',
     description: template`
       The instance stopped on {{ $labels.member }} while rackwatch received no events. If nobody stopped it, read its
-      console log, and then start it. If it stops regularly, set user.rackwatch.may_stop=true on it.
+      console log, and then start it. If it may stay stopped, set user.rackwatch.may_stop=true on it.
     `,
     dashboard: ['rackwatch-instances', 'Faults'],
   },

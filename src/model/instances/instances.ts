@@ -13,7 +13,7 @@ export function expectsRunning(instance: InstanceFacts): boolean {
 
 /** Whether the instance must be running now. A new instance, a copy or an import with `boot.autostart` need not. */
 export function isInService(instance: InstanceFacts): boolean {
-  if (instance.hangingStart) return true;
+  if (instance.hangingStart || instance.isMissedByProbe) return true;
   // A pause counts like a requested stop.
   if (instance.stopReason === 'pause') return expectsRunning({ ...instance, lastPowerRunning: false });
   if (instance.startError !== undefined) return true;

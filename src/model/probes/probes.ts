@@ -90,11 +90,13 @@ function createLocalFailureTest(facts: FactsView): (result: ProbeResult) => bool
 }
 
 /**
- * A configured probe shows that the user expects the service, so an instance that stopped by itself doesn't excuse its
- * failure.
+ * A configured probe shows that the user expects the service, so it only excuses a short stop (see declared.ts), and
+ * never an instance that stopped by itself.
  */
-const isExcused = ({ owner }: ProbeResult, instance: InstanceFacts): boolean =>
-  owner ? isIdle(instance) || isAllowedToStop(instance) : isIdle(instance) && instance.stopReason !== 'itself';
+export const isExcused = ({ owner }: ProbeResult, instance: InstanceFacts): boolean =>
+  owner
+    ? isIdle(instance) || isAllowedToStop(instance) || instance.isMissedByProbe === true
+    : isIdle(instance) && instance.stopReason !== 'itself';
 
 function isExpected(result: ProbeResult, instances: readonly InstanceFacts[], hasSeen: HasSeen): boolean {
   if (!result.owner || instances.length === 0) return mustAnswer(result, hasSeen);

@@ -42,6 +42,8 @@ export interface InstanceFacts {
   readonly isDormant?: true;
   /** It was expected to run before planned work, and is still stopped after it. verdict/silences/planned-work/ adds it. */
   readonly isLeftStopped?: true;
+  /** A configured probe still fails after the time of a short stop. model/probes/declared.ts adds it. */
+  readonly isMissedByProbe?: true;
   /** Its keys below `user.rackwatch.`, without that prefix. Foreign text. */
   readonly exceptions?: readonly (readonly [key: string, value: string])[];
   /** Set if LXD refuses to start it: it has `security.protection.start`, or its project is a standby replica. */

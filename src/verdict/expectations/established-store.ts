@@ -14,6 +14,7 @@ import { type Past, wasExpectedToRun, withExpectations } from '../../model/insta
 import { listServing, listSubjects, mayExist } from '../../model/instances/established/subjects.ts';
 import { instanceName, instancesByName, knownInstances } from '../../model/instances/index-of-instances.ts';
 import { hasHadAnyAddress } from '../../model/inventories/address-things.ts';
+import { withDeclaredInstances } from '../../model/probes/declared.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { learnReminders, withReminders } from '../silences/planned-work/reminders.ts';
 import type { PlannedWork } from '../silences/planned-work/work.ts';
@@ -33,15 +34,17 @@ interface Observed {
 export function withEstablished(memory: Memory, observed: Observed, reportsUnexplained: boolean): FactsView {
   const { facts, nowMs } = observed;
   const past = { ...readPast(memory, observed), reportsUnexplained };
-  return withExpectations(withReminders(memory, facts, nowMs), past, nowMs);
+  const judged = withExpectations(withReminders(memory, facts, nowMs), past, nowMs);
+  return withDeclaredInstances({ ...observed, facts: judged }, past.stoppedSince);
 }
 
-function readPast(memory: Memory, { facts, hasSeen }: Observed): Omit<Past, 'reportsUnexplained'> {
+function readPast(memory: Memory, { facts, hasSeen, nowMs }: Observed): Omit<Past, 'reportsUnexplained'> {
   const stops = new StopMemory(memory);
   let entries: ReadonlyMap<string, Entry> | undefined;
   return {
     stoppedSince: (instance: InstanceFacts) => stops.stoppedSince(instance),
-    wasUnexplained: (instance: InstanceFacts) => stops.wasUnexplained(instance),
+    wasUnexplained: (instance: InstanceFacts) => stops.wasUnexplained(instance, nowMs),
+    isSuspended: (instance: InstanceFacts) => stops.isSuspended(instance),
     isFirstLook: !hasSeen({ ...establishedStore, ...LISTED }),
     entryOf(instance: InstanceFacts) {
       entries ??= readEntries(memory);

@@ -1,6 +1,7 @@
 import type { ShiftTime } from '../../engine/clock.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { type Memory, rememberNames } from '../../engine/memory.ts';
+import { DAY_MS } from '../../engine/units.ts';
 import {
   allInstances,
   instanceName,
@@ -15,6 +16,10 @@ import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 const STOPPED = 'idle_instance';
 const UNEXPLAINED = 'unexplained_stop';
 const LONG_STOP = 'long_stop';
+const SUSPENDED = 'suspended_instance';
+
+/** The value of an unexplained stop. 0.9.0 stored none, and stopped warning after a day. Those stops stay excused. */
+const LASTING = 'lasting';
 
 const startOf = ({ lastUsedAt = 0 }: InstanceFacts): number => Math.round(1000 * lastUsedAt);
 
@@ -22,6 +27,7 @@ const startOf = ({ lastUsedAt = 0 }: InstanceFacts): number => Math.round(1000 *
 const mayBeIntended = (instance: InstanceFacts): boolean =>
   isIdle(instance) ||
   instance.stopReason === 'unknown' ||
+  instance.isMissedByProbe ||
   (instance.state === 'stopped' && !instance.lastPowerRunning && !hasFailed(instance) && !instance.hangingStart);
 
 /** The stops that a user may have asked for, as the state file has them. */
@@ -29,13 +35,15 @@ export class StopMemory {
   readonly #memory: Memory;
   readonly #since: Map<string, number>;
   readonly #longStops: Map<string, number>;
-  readonly #unexplained: Set<string>;
+  readonly #unexplained: Map<string, string>;
+  readonly #suspended: Set<string>;
 
   constructor(memory: Memory) {
     this.#memory = memory;
     this.#since = readTimes(memory, STOPPED);
     this.#longStops = readTimes(memory, LONG_STOP);
-    this.#unexplained = new Set(memory.get(UNEXPLAINED).keys());
+    this.#unexplained = new Map(memory.get(UNEXPLAINED));
+    this.#suspended = new Set(memory.get(SUSPENDED).keys());
   }
 
   /** Undefined if the instance has been started since, even if no read has shown it running. */
@@ -44,8 +52,14 @@ export class StopMemory {
     return sinceMs !== undefined && sinceMs >= startOf(instance) ? sinceMs : undefined;
   }
 
-  wasUnexplained(instance: InstanceFacts): boolean {
-    return this.#unexplained.has(instanceName(instance));
+  wasUnexplained(instance: InstanceFacts, nowMs: number): boolean {
+    const value = this.#unexplained.get(instanceName(instance));
+    return value === LASTING || (value !== undefined && nowMs - (this.stoppedSince(instance) ?? nowMs) < DAY_MS);
+  }
+
+  isSuspended(instance: InstanceFacts): boolean {
+    if ((instance.requestedStopAtMs ?? Number.NEGATIVE_INFINITY) >= startOf(instance)) return true;
+    return this.stoppedSince(instance) !== undefined && this.#suspended.has(instanceName(instance));
   }
 
   lastStopOf(instance: InstanceFacts, nowMs: number): number | undefined {
@@ -65,11 +79,12 @@ export class StopMemory {
   update(facts: FactsView, nowMs: number): void {
     for (const instance of knownInstances(facts) ?? []) this.#follow(instance, nowMs);
     if (allInstances(facts))
-      for (const entries of [this.#since, this.#longStops, this.#unexplained])
+      for (const entries of [this.#since, this.#longStops, this.#unexplained, this.#suspended])
         for (const name of entries.keys()) if (!instancesByName(facts).has(name)) entries.delete(name);
     writeTimes(this.#memory, STOPPED, this.#since);
     writeTimes(this.#memory, LONG_STOP, this.#longStops);
-    rememberNames(this.#memory, UNEXPLAINED, [...this.#unexplained]);
+    this.#memory.set(UNEXPLAINED, this.#unexplained);
+    rememberNames(this.#memory, SUSPENDED, [...this.#suspended]);
   }
 
   /** Keeps the age of each stop after a step of the wall clock. A stop stays after the start, which has the server's clock. */
@@ -89,10 +104,13 @@ export class StopMemory {
     const endMs = ongoingSinceMs === undefined ? startOf(instance) : nowMs;
     const limitMs = (this.#since.get(name) ?? endMs) + timing.instance.maxPause;
     if (endMs > limitMs) this.#longStops.set(name, limitMs);
+    const isNoRestart = nowMs - (ongoingSinceMs ?? nowMs) >= timing.instance.intendedStop;
+    if (mayBeIntended(instance) && (isNoRestart || this.isSuspended(instance))) this.#suspended.add(name);
+    else this.#suspended.delete(name);
     // The server's clock may be ahead.
     if (mayBeIntended(instance)) this.#since.set(name, ongoingSinceMs ?? Math.max(nowMs, startOf(instance)));
     else this.#since.delete(name);
-    if (instance.stopReason === 'unknown') this.#unexplained.add(name);
+    if (instance.stopReason === 'unknown') this.#unexplained.set(name, LASTING);
     else this.#unexplained.delete(name);
   }
 }

@@ -26,6 +26,7 @@ export class HomeServer {
   daemon: 'up' | keyof typeof failures = 'up';
   isPortOpen = true;
   isBridgeUp = true;
+  isProbeConfigured = false;
   facts: object = {};
   nowMs = Date.parse('2027-01-01');
   verdict!: Verdict;
@@ -131,7 +132,8 @@ export class HomeServer {
     const failure = passes ? undefined : ({ step: 'connect', reason: 'fails', ...how } as const);
     const networks = [{ ...network({ forwards: [forward('80')] }), up: this.isBridgeUp }];
     const facts = { members: [{ name: 'a', url: '', status: 'online', roles: [] }], networks, ...this.facts };
-    const views = viewsOf(cluster({ instances, facts, results: [{ failure, passedAtMs: this.#passedAtMs }] }));
+    const result = { failure, passedAtMs: this.#passedAtMs, ...(this.isProbeConfigured && { owner: '' }) };
+    const views = viewsOf(cluster({ instances, facts, results: [result] }));
     if (this.daemon === 'up') {
       this.#lastRead = { atMs: this.nowMs, views };
       return views;

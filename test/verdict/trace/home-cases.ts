@@ -24,11 +24,10 @@ export const homeCases = {
     home.pass(12);
   },
   'instance.intendedStop': (home) => {
-    home.stop('git', { isStopRequested: true });
-    home.pass(15);
-    home.start('git');
-    home.pass(1);
     home.stop('git');
+    home.pass(15);
+    // As after the restore of a snapshot.
+    home.change('git', { lastPowerRunning: true });
     home.pass(6);
   },
   'instance.established': (home) => {
@@ -55,11 +54,6 @@ export const homeCases = {
     home.isPortOpen = false;
     home.pass(6);
   },
-  'instance.forgetStop': (home) => {
-    home.stop('git');
-    home.pass(6);
-    home.pass(30 * 60);
-  },
   'outage.serverRecovery': (home) => {
     home.reboot();
     home.pass(8);
@@ -79,13 +73,6 @@ export const homeCases = {
     home.pass(90);
     home.stop('git', CRASH);
     home.pass(2);
-  },
-  'silence.reminder': (home) => {
-    home.plan('instance.p.git', 10);
-    home.pass(1);
-    home.stop('git', { isStopRequested: true });
-    home.pass(15);
-    home.pass(30 * 60);
   },
   'silence.maxWork': (home) => {
     home.plan('everything', 10 * 24 * 60);

@@ -4,8 +4,7 @@ import { timing } from '../../timing.ts';
 
 /*
  * Decides which instances, ports and addresses are expected to work although nobody has configured them. They become
- * "established" after working for an hour. A requested stop resets this for the instance, but only suspends it for the
- * instance's ports and addresses.
+ * "established" after working for an hour. A requested stop suspends this, and the next start resumes it.
  */
 
 export const hasJustPassed = ({ passedAtMs }: Pick<ProbeResult, 'passedAtMs'>, atMs: number): boolean =>

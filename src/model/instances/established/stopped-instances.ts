@@ -6,7 +6,7 @@ import { memberThatMoves } from '../../members/maintenance.ts';
 import { timing } from '../../timing.ts';
 import { isAllowedToStop, switchesOff } from '../exceptions.ts';
 import { isInService, wasStopped } from '../instances.ts';
-import { advance, type Entry } from './established.ts';
+import type { Entry } from './established.ts';
 
 /** What was learned about the instances while they ran. */
 export interface Past {
@@ -19,6 +19,8 @@ export interface Past {
   /** When a read first showed the instance's current stop. Undefined if no earlier read has shown it. */
   stoppedSince(instance: InstanceFacts): number | undefined;
   wasUnexplained(instance: InstanceFacts): boolean;
+  /** Whether a user has stopped the instance, and it has not been started since. */
+  isSuspended(instance: InstanceFacts): boolean;
   /** False if `limits` disables InstanceStopUnexplained. The instance's probes must not alert instead. */
   readonly reportsUnexplained: boolean;
 }
@@ -26,21 +28,31 @@ export interface Past {
 /** Decides whether each stopped instance should be running. Sets `isExpected`, `isDormant` and `stopReason`. */
 export function withExpectations(facts: FactsView, past: Past, nowMs: number): FactsView {
   return changeInstances(facts, (instance) => {
-    const { lastPowerRunning, requestedStopAtMs: releasedAtMs, state, stopReason, uuid } = instance;
+    const { lastPowerRunning, state, stopReason } = instance;
     if (isUnexplained(instance, past, facts)) {
       const stoppedAtMs = past.stoppedSince(instance) ?? nowMs;
-      const isExpected =
-        nowMs - stoppedAtMs >= timing.instance.shortStop && nowMs - stoppedAtMs < timing.instance.forgetStop;
-      return { ...instance, stopReason: 'unknown', stoppedAtMs, isExpected };
+      return {
+        ...instance,
+        stopReason: 'unknown',
+        stoppedAtMs,
+        isExpected: nowMs - stoppedAtMs >= timing.instance.shortStop,
+      };
     }
     if (state !== 'stopped' || !(lastPowerRunning || stopReason)) return instance;
-    const subject = { name: '', scope: uuid, works: undefined, ageMs: undefined, releasedAtMs };
-    const entry = advance(past.entryOf(instance), subject, nowMs);
-    const mayHaveRun = () => (past.isFirstLook && instance.autostart) || past.hasHadAddress(instance);
-    const hasRun = entry ? entry.sinceMs !== undefined : mayHaveRun();
-    if (!hasRun && !stopReason && !isAway(instance.member, viewCluster(facts))) return { ...instance, isDormant: true };
-    return { ...instance, isExpected: entry?.isEstablished || hasRunForLong(instance) || past.hasServed(instance) };
+    return judgeStopped(instance, past, facts);
   });
+}
+
+function judgeStopped(instance: InstanceFacts, past: Past, facts: FactsView): InstanceFacts {
+  const { autostart, member, stopReason } = instance;
+  const entry = past.entryOf(instance);
+  // Restoring a snapshot into a stopped instance also restores its power state.
+  const isCurrent = entry && isOfInstance(entry, instance) && (stopReason || !past.isSuspended(instance));
+  const mayHaveRun = () => (past.isFirstLook && autostart) || past.hasHadAddress(instance);
+  const hasRun = entry ? isCurrent && entry.sinceMs !== undefined : mayHaveRun();
+  if (!hasRun && !stopReason && !isAway(member, viewCluster(facts))) return { ...instance, isDormant: true };
+  const isEstablished = isCurrent && entry.isEstablished;
+  return { ...instance, isExpected: isEstablished || hasRunForLong(instance) || past.hasServed(instance) };
 }
 
 /**
@@ -61,9 +73,12 @@ function isUnexplained(instance: InstanceFacts, past: Past, facts: FactsView): b
 
 type Run = Pick<Past, 'entryOf' | 'hasServed' | 'stoppedSince'>;
 
+/** False for the entry of a deleted instance with the same name. */
+const isOfInstance = ({ scope }: Entry, { uuid = scope }: InstanceFacts): boolean => uuid === scope;
+
 function isEstablishedOrServing(instance: InstanceFacts, past: Run): boolean {
   const entry = past.entryOf(instance);
-  if (!entry || entry.scope !== (instance.uuid ?? entry.scope)) return false;
+  if (!entry || !isOfInstance(entry, instance)) return false;
   return entry.isEstablished || past.hasServed(instance);
 }
 

@@ -27,13 +27,13 @@ export interface Circumstances extends ProbeInput {
   readonly entries: ReadonlyMap<string, Entry>;
   /** When a user last stopped the instance. */
   lastStopOf(instance: InstanceFacts): number | undefined;
-  /** When the instance had last been stopped for so long that its ports and addresses were no longer expected. */
+  /** When the instance had last been stopped for so long that nothing was expected of it any more. */
   longStopOf(instance: InstanceFacts): number | undefined;
 }
 
 /**
- * Any stop restarts the hour that a port or an address needs to become established. Once it is established, only a long
- * stop resets it.
+ * Any stop restarts the hour that an instance, a port or an address needs to become established. Once it is established,
+ * only a long stop resets it.
  */
 function releaseOf(name: string, instance: InstanceFacts, { entries, lastStopOf, longStopOf }: Circumstances): number {
   const lastStop = entries.get(name)?.isEstablished ? undefined : lastStopOf(instance);
@@ -54,13 +54,14 @@ export function listSubjects(circumstances: Circumstances): readonly Subject[] {
   return subjects;
 }
 
-function ofInstance(instance: InstanceFacts, { entries, lastStopOf, nowMs }: Circumstances): Subject {
+function ofInstance(instance: InstanceFacts, circumstances: Circumstances): Subject {
+  const { entries, nowMs } = circumstances;
   const { isDormant, lastPowerRunning, lastUsedAt = Number.NEGATIVE_INFINITY, uuid } = instance;
   const name = instanceKey(instanceName(instance));
-  const releasedAtMs = lastStopOf(instance);
+  const releasedAtMs = releaseOf(name, instance, circumstances);
   const common = { name, scope: uuid, releasedAtMs };
   // The instance list can be older than the stop event.
-  const startMs = Math.max(1000 * lastUsedAt, releasedAtMs ?? Number.NEGATIVE_INFINITY);
+  const startMs = Math.max(1000 * lastUsedAt, releasedAtMs);
   if (isRunning(instance)) return { ...common, works: true, ageMs: nowMs - startMs };
   // An instance that is down when first seen also gets an entry. Otherwise it would look like an import at the next
   // read.

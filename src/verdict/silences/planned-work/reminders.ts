@@ -11,12 +11,11 @@ import {
   knownInstances,
 } from '../../../model/instances/index-of-instances.ts';
 import { hasFailed, isInService } from '../../../model/instances/instances.ts';
-import { timing } from '../../../model/timing.ts';
 import type { InstanceFacts } from '../../../sources/lxd/facts.ts';
 import type { PlannedWork } from './work.ts';
 import { WorkScope } from './work-scope.ts';
 
-/* A requested stop normally ends the expectation that an instance runs. During planned work it only suspends it. */
+/* A requested stop normally excuses an instance until its next start. During planned work, that ends with the work. */
 
 /** The announcements whose instances have been listed. */
 const BEGUN = 'begun_work';
@@ -84,8 +83,7 @@ export function learnReminders(
   memory.set(BEGUN, new Map(announced.map(({ thing }) => [thing, ''])));
 }
 
-function isStillAwaited(name: string, sinceMs: number, { facts, nowMs }: CheckInput): boolean {
-  if (nowMs - sinceMs >= timing.silence.reminder) return false;
+function isStillAwaited(name: string, sinceMs: number, { facts }: CheckInput): boolean {
   const instance = instancesByName(facts).get(name);
   if (!instance) return allInstances(facts) === undefined;
   if (hasStartedSince(instance, sinceMs)) return false;

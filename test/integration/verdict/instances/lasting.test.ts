@@ -44,11 +44,26 @@ describe('instances', () => {
     }
   });
 
+  test('the runs of a job that is stopped on request do not add up', () => {
+    const web = day();
+    for (let run = 0; run < 3; run++) {
+      web.after(40);
+      web.stop();
+      web.after(1);
+      web.start();
+    }
+    web.after(40);
+    web.end();
+    expect(faultsOf(web.after(8))).toEqual([]);
+  });
+
   test.each([
     ['a restart', (web: Day) => web.vanish(), 2, [ENDED]],
     ['a reboot of its server', (web: Day) => web.stopWithHost(), 20, [ENDED]],
-    ['a stop', (web: Day) => web.stop(), 0, []],
-    ['a stop whose events were lost', (web: Day) => web.vanish(), 20, []],
+    ['a stop', (web: Day) => web.stop(), 0, [ENDED]],
+    ['a stop for a backup', (web: Day) => web.stop(), 350, [ENDED]],
+    ['a stop whose events were lost', (web: Day) => web.vanish(), 20, [ENDED]],
+    ['a stop for a night', (web: Day) => web.stop(), 600, []],
   ])('a crash soon after %s', async (_, interrupt, minutes, expected) => {
     const web = day(OLD);
     interrupt(web);
@@ -102,6 +117,39 @@ describe('instances', () => {
     web.stop();
     web.restoreSnapshot();
     expect(faultsOf(web.after(8))).toEqual(['info InstanceStartsAtBoot']);
+  });
+});
+
+describe('a stopped instance with a configured probe', () => {
+  const MISSED = [DOWN, 'broken ProbePathCut'];
+  const conditionsOf = ({ verdict }: ReturnType<Day['after']>) =>
+    verdict.availability.filter(({ kind }) => kind === 'probe').map(({ condition }) => condition);
+
+  test('is down after the time of a short stop, until it starts', async () => {
+    const web = day({ ...OLD, port: 'configured' });
+    web.stop();
+    expect(faultsOf(web.after(4))).toEqual([]);
+    const result = web.after(4);
+    expect([faultsOf(result), conditionsOf(result)]).toEqual([MISSED, ['down']]);
+    expect(result.page('/')).toContain('It is stopped, but a configured probe needs it');
+    await web.restartRackwatch();
+    expect(faultsOf(web.after(7 * 24 * 60))).toEqual(MISSED);
+    web.start();
+    expect(faultsOf(web.after(4))).toEqual([]);
+  });
+
+  test('is not hidden by the keys of a tenant', () => {
+    const web = day({ port: 'configured', config: { 'user.rackwatch.may_stop': 'true' } });
+    web.stop();
+    const result = web.after(12);
+    expect([faultsOf(result), conditionsOf(result)]).toEqual([['broken ProbeFailing'], ['down']]);
+  });
+
+  test('differs from one with a derived probe', () => {
+    const web = day({ ...OLD, port: 'open' });
+    web.stop();
+    const result = web.after(7 * 24 * 60);
+    expect([faultsOf(result), conditionsOf(result)]).toEqual([[], ['stopped']]);
   });
 });
 

@@ -8,7 +8,7 @@ const stopOnRequest = (home: HomeServer, name = 'web') =>
   home.stop(name, { isStopRequested: true, requestedStopAtMs: home.nowMs });
 
 test.each(['instance.p.web', 'server.a', 'everything'])(
-  'an instance that is still stopped after work on %s is one warning, for a day',
+  'an instance that is still stopped after work on %s is one warning, until it starts',
   (thing) => {
     const home = new HomeServer();
     // A script does both between two reads.
@@ -17,8 +17,9 @@ test.each(['instance.p.web', 'server.a', 'everything'])(
     expect(home.pass(33)).toEqual([]);
     expect(home.pass(3)).toEqual([REMINDER]);
     expect(findingsOf(home.verdict).find(({ check }) => check === 'InstanceDown')?.hint).toMatch(/planned work/);
-    expect(home.pass(23 * 60)).toEqual([]);
-    expect(home.pass(61)).toEqual([`ended: ${REMINDER}`]);
+    expect(home.pass(7 * 24 * 60)).toEqual([]);
+    home.start('web');
+    expect(home.pass(2)).toEqual([`repaired: ${REMINDER}`]);
     expect(home.verdict.state).toBe('ok');
   },
 );

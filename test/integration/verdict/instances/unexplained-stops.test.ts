@@ -5,7 +5,7 @@ import { HomeServer } from '../../../verdict/instances/home-server.ts';
 
 const WARNING = 'InstanceStopUnexplained p/web';
 
-test('a stop during a restart of rackwatch is one warning, which becomes a note after a day', async () => {
+test('a stop during a restart of rackwatch is one warning, which time does not end', async () => {
   const home = new HomeServer();
   home.stop('git', { isStopRequested: true });
   home.pass(1);
@@ -16,10 +16,10 @@ test('a stop during a restart of rackwatch is one warning, which becomes a note 
   expect(home.pass(12)).toEqual([WARNING]);
   expect(home.verdict.headline).toMatch(/^p.web has stopped for an unknown reason, and clients cannot use/);
   await home.restartRackwatch();
-  expect(home.pass(23 * 60)).toEqual([]);
-  expect(home.pass(61)).toEqual([`ended: ${WARNING}`]);
-  expect(findingsOf(home.verdict)).toContainEqual(expect.objectContaining({ state: 'info', thing: 'instance.p.web' }));
-  expect(home.verdict.state).toBe('ok');
+  expect(home.pass(7 * 24 * 60)).toEqual([]);
+  expect(findingsOf(home.verdict)).toContainEqual(
+    expect.objectContaining({ state: 'broken', thing: 'instance.p.web' }),
+  );
 });
 
 test.each<[string, string, (home: HomeServer) => void]>([
