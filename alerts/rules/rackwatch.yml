@@ -578,8 +578,9 @@ groups:
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             The {{ $labels.kind }} {{ $labels.name }} existed before, or is expected by the configuration, but
             {{ if and $labels.target (ne $labels.target "cluster") }}{{ $labels.target }} ({{ $labels.source }}){{ else }}{{ $labels.source }}{{ end }} has not reported it
-            for 15 minutes. If this is intended, run rackwatch accept --config FILE --name '{{ $labels.name }}'. Otherwise check
-            {{ if eq $labels.target "" "cluster" }}{{ $labels.name }}{{ else }}{{ $labels.target }}{{ end }}.
+            for 15 minutes. Check {{ if eq $labels.target "" "cluster" }}{{ $labels.name }}{{ else }}{{ $labels.target }}{{ end }}.
+            If it was removed on purpose, run: sudo rackwatch accept --source={{ $labels.source }}
+            {{ if $labels.target }}--target='{{ reReplaceAll "'" "'\\''" $labels.target }}' {{ end }}--kind={{ $labels.kind }} --name='{{ reReplaceAll "'" "'\\''" $labels.name }}'
           runbook_url: /runbooks/ExpectedMissing.md
           dashboard_url: /d/rackwatch-self
           dashboard_panel: "29150" # Expected but missing

@@ -26,27 +26,38 @@ export interface ConfiguredAddress {
 export interface ClusterValues {
   readonly roles: Readonly<Record<'transit' | 'host' | 'internal', (number | string)[]>> | undefined;
   readonly memberNames: readonly MemberReference[];
+  /** The device patterns of `links`. */
+  readonly links?: readonly string[] | undefined;
+  /** Host and port of each ceph-exporter. */
+  readonly exporters?: readonly string[] | undefined;
   /** By key, such as `sources.ceph.managers`. Unix sockets are omitted. */
   readonly addresses: ReadonlyMap<string, readonly ConfiguredAddress[]>;
 }
 
 /** The parts of the sources' settings that are needed here. Their schemas belong to a later layer. */
 interface Sources {
-  readonly lxd?: { readonly endpoints?: readonly string[] };
+  readonly lxd?: { readonly endpoints?: readonly string[]; readonly links?: readonly { readonly device: string }[] };
   readonly incus?: Sources['lxd'];
   readonly frr?: { readonly roles: ClusterValues['roles'] };
   readonly node?: { readonly targets: readonly { readonly member: string; readonly url: WebUrl }[] };
-  readonly ceph?: { readonly managers: readonly WebUrl[]; readonly monitors: readonly Monitor[] };
+  readonly ceph?: Readonly<Record<'managers' | 'exporters', readonly WebUrl[]>> & {
+    readonly monitors: readonly Monitor[];
+  };
   readonly ovn?: Readonly<Record<'northbound' | 'southbound', readonly string[]>> & {
     readonly vswitches: readonly { readonly member: string; readonly database: string }[];
   };
 }
 
-export const listClusterValues = (config: Sections): ClusterValues => ({
-  roles: (config.sources as Sources).frr?.roles,
-  memberNames: listMemberReferences(config),
-  addresses: listAddresses(config.sources as Sources),
-});
+export function listClusterValues(config: Sections): ClusterValues {
+  const sources = config.sources as Sources;
+  return {
+    roles: sources.frr?.roles,
+    memberNames: listMemberReferences(config),
+    links: (sources.lxd ?? sources.incus)?.links?.map(({ device }) => device),
+    exporters: sources.ceph?.exporters.map(({ origin }) => ofUrl(origin).name),
+    addresses: listAddresses(sources),
+  };
+}
 
 export const listMemberReferences = ({ insights, members = {}, sources }: Sections): readonly MemberReference[] => [
   ...Object.keys(members).map((name) => ({ path: `members.${name}`, value: name })),

@@ -2,6 +2,8 @@ import type { App } from '../app.ts';
 import { type DatedFinding, enumerate, type FindingId, findingKey, titleOf } from '../checks/framework/finding.ts';
 import { describeError } from '../engine/errors.ts';
 import type { Confirmation } from '../ui/context.ts';
+import { removalOf } from '../verdict/expectations/removal.ts';
+import { appendAcceptances as appendRemovals } from '../verdict/expectations/state-file.ts';
 import { findingsOf } from '../verdict/incidents/verdict.ts';
 import { revoked } from '../verdict/silences/acceptances/acceptance.ts';
 import { appendAcceptances } from '../verdict/silences/acceptances/files.ts';
@@ -55,6 +57,18 @@ function readAcceptance(app: App, form: URLSearchParams): Change | FormRefusal {
   };
 }
 
+function readRemoval(app: App, form: URLSearchParams): Change | FormRefusal {
+  const findings = listFindings(app, form).filter((finding) => removalOf(finding, app.config.expectations));
+  if (findings.length === 0) return hasEnded;
+  const removals = findings.flatMap((finding) => removalOf(finding, app.config.expectations) ?? []);
+  return (stateFile) => {
+    appendRemovals(stateFile, removals);
+    for (const { thing } of findings) app.log.info({ thing }, 'removal accepted on the page');
+    const text = `Accepted the removal of ${enumerate([...new Set(findings.map(titleOf))])}`;
+    return { text, note: 'Whatever returns is monitored again.' };
+  };
+}
+
 /** An acceptance can outlast its fault. */
 function readRevocation(app: App, form: URLSearchParams): Change | FormRefusal {
   const findings = listFindings(app, form);
@@ -90,6 +104,7 @@ function readWork({ evaluator, log }: App, form: URLSearchParams): Change | Form
 export function readForm(app: App, form: URLSearchParams): Change | FormRefusal {
   try {
     if (form.has('planned')) return readWork(app, form);
+    if (form.has('removed')) return readRemoval(app, form);
     return form.has('revoke') ? readRevocation(app, form) : readAcceptance(app, form);
   } catch (error) {
     const remedy =

@@ -247,7 +247,8 @@ export class Evaluator {
 
   #observation(views: readonly TargetView[], nowMs: number): Observation {
     const targets = views.map(({ lastCycle, source, target, up }) => ({ source, target, up, isUnread: !lastCycle }));
-    return { facts: this.factsOf(views, nowMs), targets, sources: this.#settings.digests, nowMs };
+    const { clusterValues, digests: sources } = this.#settings;
+    return { facts: this.factsOf(views, nowMs), targets, sources, clusterValues, nowMs };
   }
 
   #createInput(

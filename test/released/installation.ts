@@ -34,7 +34,7 @@ export class Installation {
   constructor(
     { main }: Build,
     stateFolder: string,
-    config: { readonly sources: object },
+    config: { readonly sources: object; readonly expectations?: object },
     file = temporaryFile('rackwatch.yaml'),
   ) {
     this.#main = main;
@@ -44,7 +44,7 @@ export class Installation {
       name,
       { ...settings, timeout: '100s', min_age: '1ms', ...(name === 'ovn' && { answer_timeout: '60s' }) },
     ]);
-    const expectations = { state_file: join(stateFolder, 'state.json') };
+    const expectations = { ...config.expectations, state_file: join(stateFolder, 'state.json') };
     const settings = { ...config, sources: Object.fromEntries(patient), expectations, scrape_timeout: '110s' };
     writeFileSync(this.#file, JSON.stringify(settings));
   }

@@ -14,7 +14,9 @@ import { type Build, Installation, type Server, withRack } from './installation.
 const ONLY_BMCS = ['--source', 'bmc'];
 
 /** Both sources are removed from the configuration, and so are missing. The absence of the first one is accepted. */
-export const [ACCEPTED_SOURCE, MISSING_SOURCE] = ['nginx', 'unbound'];
+export const REMOVED_SOURCES: readonly string[] = ['nginx', 'unbound'];
+
+const MISSING_PEER = { source: 'frr', target: 'frr1', kind: 'bgp_peer', name: 'default 192.0.2.99' };
 
 const routes = [
   ...['/', '/?part=storage', '/?without=abydos', '/?kiosk', '/?follow', '/config', '/-/healthy', '/-/ready'],
@@ -61,8 +63,8 @@ function causeFaults({ insights, sources, state: { faults } }: DemoRack) {
   faults.downPeers.add('192.0.2.1');
   faults.fullDisks.set('ci/runner1', 0.95);
   faults.hostMemoryRatios.set('orilla', 0.97);
-  const remaining = Object.entries(sources).filter(([name]) => name !== ACCEPTED_SOURCE && name !== MISSING_SOURCE);
-  return { insights, sources: Object.fromEntries(remaining) };
+  const remaining = Object.entries(sources).filter(([name]) => !REMOVED_SOURCES.includes(name));
+  return { insights, sources: Object.fromEntries(remaining), expectations: { expected: [MISSING_PEER] } };
 }
 
 /** Causes a fault and repairs it, so that only the history and the recent faults have it. */
@@ -91,7 +93,7 @@ export const watchFaults = (build: Build, stateFolder: string): Promise<void> =>
       await server.scrape();
     });
     // No process takes this entry, so its file remains.
-    await accept('--name', ACCEPTED_SOURCE);
+    await accept('--name', MISSING_PEER.name);
   });
 
 export interface Restart {

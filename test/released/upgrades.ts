@@ -6,7 +6,7 @@ import { main } from '../cli/program.ts';
 import { temporaryFolder } from '../support/temporary.ts';
 import { listFields, listLostFields } from './fields.ts';
 import { INTERFACE, LATEST_RELEASE, linesOf, pathOf, read, releasesWith } from './releases.ts';
-import { ACCEPTED_SOURCE, MISSING_SOURCE, type Restart, restart, watchHealthy } from './situations.ts';
+import { REMOVED_SOURCES, type Restart, restart, watchHealthy } from './situations.ts';
 import { isAnnounced } from './upgrade-steps.ts';
 
 const build = { main, startDemoRack };
@@ -44,12 +44,16 @@ const renamed: Readonly<Record<string, string>> = {
   'BmcSensorCritical sensors.orilla': 'BmcSensorCritical sensor.orilla.CPU1 Temp.1',
 };
 
+/** Up to 0.9.0, a source that was removed from the configuration was a fault. */
+const isOfRemovedSource = (key: string): boolean => REMOVED_SOURCES.some((name) => key.endsWith(`.source.${name}`));
+
 /** The fields of each finding that come from stored files. */
 function storedFieldsIn(verdict: unknown): Record<string, object> {
   const findings = (verdict as Verdict).parts
     .flatMap((part) => part.findings)
     // No situation causes this note. The CPU counters jump from one demo to the next, depending on the time of day.
-    .filter(({ check }) => check !== 'HostCpuSaturated');
+    .filter(({ check }) => check !== 'HostCpuSaturated')
+    .filter(({ thing }) => !isOfRemovedSource(String(thing)));
   return Object.fromEntries(
     findings.map(({ acceptedUntilMs, check, sinceMs, thing }) => [
       renamed[`${check} ${thing}`] ?? `${check} ${thing}`,
@@ -107,27 +111,21 @@ function testDuringFaults(release: string): void {
     expect(storedFieldsIn(current.json[name])).toMatchObject(released);
   });
 
-  test('things keep their times, and the one whose absence was accepted before the upgrade is forgotten', () => {
-    const isAccepted = (id: string) => id.split(' ').includes(ACCEPTED_SOURCE);
+  test('things keep their times, and those of removed sources are forgotten', () => {
+    const isRemoved = (id: string) => id.split(' ').some((word) => REMOVED_SOURCES.includes(word));
     const released = Object.entries(thingsIn(releasedFile('state.json')));
     const things = thingsIn(currentFile('state.json'));
-    expect(released.some(([id]) => isAccepted(id))).toBe(true);
-    expect(Object.keys(things).filter(isAccepted)).toEqual([]);
-    expect(things).toMatchObject(Object.fromEntries(released.filter(([id]) => !isAccepted(id))));
+    expect(released.some(([id]) => isRemoved(id))).toBe(true);
+    expect(Object.keys(things).filter(isRemoved)).toEqual([]);
+    expect(things).toMatchObject(Object.fromEntries(released.filter(([id]) => !isRemoved(id))));
     expect(thingsIn(currentFile('state.json.part-bmc'))).toMatchObject(thingsIn(releasedFile('state.json.part-bmc')));
-  });
-
-  test('a missing thing is still reported', () => {
-    expect(Object.keys(storedFieldsIn(current.json['verdict']))).toContainEqual(
-      expect.stringContaining(MISSING_SOURCE),
-    );
   });
 
   test.each(listsOfFaults.filter(([file]) => existsSync(releasedFile(file))))(
     'lasting faults in %s continue, and those that have ended are kept',
     (file, list) => {
       const faultsIn = (path: string) => (readJson(path)[list] as readonly StoredFault[]).map(summarizeFault);
-      const released = faultsIn(releasedFile(file)).filter(({ key }) => !key.endsWith(ACCEPTED_SOURCE));
+      const released = faultsIn(releasedFile(file)).filter(({ key }) => !isOfRemovedSource(key));
       expect(new Set(released.map(({ hasEnded }) => hasEnded))).toEqual(new Set([true, false]));
       // Up to 0.7.0, an acceptance ended the history entry of a fault that was still there.
       const findings = Object.entries(storedFieldsIn(current.json['verdict']));

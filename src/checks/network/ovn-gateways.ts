@@ -1,8 +1,9 @@
 import type { FactsView } from '../../engine/insight.ts';
+import type { KnownThing } from '../../model/inventories/things.ts';
 import { networkTitle } from '../../model/network/index-of-networks.ts';
 import { uplinkOf } from '../../model/network/uplinks.ts';
 import { thingId, thingOf } from '../../model/things.ts';
-import { networkOfExternalPort, ovnFacts } from '../../sources/ovn/facts.ts';
+import { networkOfExternalPort, type OvnFacts, ovnFacts } from '../../sources/ovn/facts.ts';
 import { withSeveralServers } from '../framework/applies.ts';
 import { forEachTarget } from '../framework/check.ts';
 import {
@@ -18,6 +19,18 @@ import { amountLimit, inWords } from '../framework/limit.ts';
 import { held, heldAs } from '../framework/recordings.ts';
 import { cluster, delay, promql, template } from '../framework/template.ts';
 
+/** Includes the routers that have lost their gateway chassis or their external port, which removes the gateway's row. */
+function listUnbound(
+  { gateways = [], routers = [] }: Partial<OvnFacts>,
+  missing: readonly KnownThing[],
+): readonly string[] {
+  const lost = new Set(missing.filter(({ kind }) => kind === 'gateway').map(({ name }) => networkOfExternalPort(name)));
+  return [
+    ...gateways.filter(({ active }) => active === undefined),
+    ...routers.filter(({ network }) => lost.has(network)),
+  ].map(({ network }) => network);
+}
+
 const ovnGatewayUnbound = defineFault({
   name: 'OvnGatewayUnbound',
   action: 'Start ovn-controller on a server that can be the gateway',
@@ -26,17 +39,15 @@ const ovnGatewayUnbound = defineFault({
   check: {
     part: 'network',
     needs: { source: ovnFacts, collectors: ['gateways'], subject: 'the state of the gateways' },
-    find: forEachTarget(ovnFacts, ({ gateways = [] }, { facts }) =>
-      gateways
-        .filter(({ active }) => active === undefined)
-        .map(({ network }) => ({
-          state: 'broken',
-          thing: thingOf('gateway', network),
-          labels: { network },
-          name: networkTitle(facts, network),
-          text: `${networkTitle(facts, network)} has no gateway`,
-          plural: 'networks have no gateway',
-        })),
+    find: forEachTarget(ovnFacts, (ovn, { facts, missing }) =>
+      listUnbound(ovn, missing).map((network) => ({
+        state: 'broken',
+        thing: thingOf('gateway', network),
+        labels: { network },
+        name: networkTitle(facts, network),
+        text: `${networkTitle(facts, network)} has no gateway`,
+        plural: 'networks have no gateway',
+      })),
     ),
   },
   alert: {

@@ -10,6 +10,7 @@ import { currentList } from '../../model/known-list.ts';
 import { thingId } from '../../model/things.ts';
 import { instanceThing, missingThing } from '../../model/things-of-facts.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
+import { networkOfExternalPort } from '../../sources/ovn/facts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../framework/definition.ts';
 import { afterAChange, onlyFor } from '../framework/delay-rules.ts';
 import { affectedNetwork, type Fault, ofMember } from '../framework/finding.ts';
@@ -18,6 +19,9 @@ import { driveInFull, eachDrive } from '../hardware/drive-texts.ts';
 import { describeStackMember } from '../network/stacks.ts';
 import { partsOfSource } from './targets.ts';
 import type { Causes } from './unreachable.ts';
+
+/** The monitored system chooses these names, so they are quoted for a shell. */
+const quotedOption = (label: string): string => `--${label}='{{ reReplaceAll "'" "'\\\\''" $labels.${label} }}'`;
 
 const expectedMissing = defineFault({
   name: 'ExpectedMissing',
@@ -51,8 +55,9 @@ const expectedMissing = defineFault({
     description: template`
       The {{ $labels.kind }} {{ $labels.name }} existed before, or is expected by the configuration, but
       {{ if and $labels.target (ne $labels.target "cluster") }}{{ $labels.target }} ({{ $labels.source }}){{ else }}{{ $labels.source }}{{ end }} has not reported it
-      for ${delay}. If this is intended, run rackwatch accept --config FILE --name '{{ $labels.name }}'. Otherwise check
-      {{ if eq $labels.target "" "cluster" }}{{ $labels.name }}{{ else }}{{ $labels.target }}{{ end }}.
+      for ${delay}. Check {{ if eq $labels.target "" "cluster" }}{{ $labels.name }}{{ else }}{{ $labels.target }}{{ end }}.
+      If it was removed on purpose, run: sudo rackwatch accept --source={{ $labels.source }}
+      {{ if $labels.target }}${quotedOption('target')} {{ end }}--kind={{ $labels.kind }} ${quotedOption('name')}
     `,
     dashboard: ['rackwatch-self', 'Expected but missing'],
   },
@@ -110,6 +115,7 @@ function findCausesOfMissing(thing: KnownThing, facts: FactsView): Partial<Cause
     return { possibleCauses: [missing.id, thingId('daemon', thing.target, 'bgpd')] };
   }
   if (kind === 'osd') return { possibleCauses: [thingId('osd', thing.name)] };
+  if (kind === 'gateway') return { possibleCauses: [thingId('gateway', networkOfExternalPort(thing.name) ?? '')] };
   // ovn-controller removes its chassis when it stops.
   if (kind === 'chassis') return { possibleCauses: [thingId('controller', member)] };
   // The target of a service disappears when its instance stops.

@@ -1,21 +1,19 @@
+import { completeFacts, type FactsView } from '../../engine/insight.ts';
 import { lookUp } from '../../engine/look-up.ts';
 import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
+import { membersByName } from '../members/index-of-members.ts';
 import { monitorsOf } from '../redundancy/services/ceph.ts';
-import { createLister, type Inventory, type ListedName, type ListedThing } from './things.ts';
+import { createLister, type Inventory, type KnownThing, type ListedName, type ListedThing } from './things.ts';
 
 /** Monitors, managers, MDS daemons, OSDs, exporters and admin sockets. Lists nothing while Ceph's data is stale. */
-export const cephThings = createLister(cephFacts, (facts) => {
+export const cephThings = createLister(cephFacts, (facts, view) => {
   const { exporters, mdss, mgrs, mons, osds, staleReasons } = facts;
   if (staleReasons?.length !== 0) return [];
   return [
     // Waits until the cluster lists its monitors. Before that, only their configured names are known.
-    mons?.majority !== undefined && {
-      kind: 'monitor',
-      things: monitorsOf(facts).map(toThing),
-      isChangedByCommand: true,
-    },
-    isReported(mgrs) && { kind: 'manager', things: mgrs.map(toDaemon) },
-    mdss && { kind: 'mds', things: mdss.map(toDaemon) },
+    mons?.majority !== undefined && { kind: 'monitor', things: monitorsOf(facts).map(toThing) },
+    isReported(mgrs) && { kind: 'manager', things: mgrs.map((daemon) => toDaemon(daemon, view)) },
+    mdss && { kind: 'mds', things: mdss.map((daemon) => toDaemon(daemon, view)) },
     // Configured exporters that do not answer count as missing, because nothing else reports their failure.
     exporters && {
       kind: 'exporter',
@@ -38,11 +36,12 @@ const toThing = ({ member, name }: { readonly member: string; readonly name: str
 
 /**
  * Ceph also stops listing a manager or an MDS when it dies, so only a new daemon on the same host counts as its
- * replacement.
+ * replacement. It also goes with its member, if it is on one.
  */
-const toDaemon = (daemon: Parameters<typeof toThing>[0]): ListedThing => ({
+const toDaemon = (daemon: Parameters<typeof toThing>[0], view: FactsView): ListedThing => ({
   ...toThing(daemon),
   replaces: ({ member }) => member !== '' && member === daemon.member,
+  ...(membersByName(view).has(daemon.member) && { of: { kind: 'member', name: daemon.member } }),
 });
 
 const toExporter = ({ exporter: name, member }: CephFacts['exporters'][number]): ListedThing => ({ name, member });
@@ -74,4 +73,24 @@ function ownerOf(name: string): ListedName | undefined {
   const [, type = '', id = ''] = /^([^.]+)\.(.+)$/.exec(name) ?? [];
   const kind = lookUp(kindByDaemonType, type);
   return kind === undefined ? undefined : { kind, name: id };
+}
+
+/**
+ * Whether a command has removed the monitor or the OSD, or the daemon of the socket. The maps of the monitors also list
+ * dead daemons. The metrics of a manager alone don't tell a purged OSD from one that waits for its new disk.
+ */
+export function isDaemonRemoved(thing: KnownThing, view: FactsView): boolean {
+  const read = view.of(cephFacts).find(({ target, up }) => up && target === thing.target);
+  const facts = read ? completeFacts(read) : {};
+  const { exporters, mons, osds, reservedOsds, staleReasons } = facts;
+  if (staleReasons?.length !== 0) return false;
+  const isSocket = thing.kind === 'daemon_socket';
+  // Only the exporter of its host reports a socket.
+  if (isSocket && thing.member && exporters?.every(({ member }) => member !== '' && member !== thing.member))
+    return true;
+  const { kind, name = '' } = (isSocket ? thing.of : thing) ?? {};
+  if (kind === 'monitor') return mons?.majority !== undefined && monitorsOf(facts).every((mon) => mon.name !== name);
+  return (
+    kind === 'osd' && reservedOsds?.includes(name) === false && isReported(osds) && osds.every(({ id }) => id !== name)
+  );
 }

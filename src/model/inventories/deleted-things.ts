@@ -12,23 +12,44 @@ import { oncePerView } from '../once-per-view.ts';
 import { isPrefixDeleted } from '../routing/owners.ts';
 import { ADDRESS, isAddressRemoved } from './address-things.ts';
 import { ADVERTISED_PREFIX, splitPrefixName } from './advertised-things.ts';
+import { isDaemonRemoved } from './ceph-things.ts';
 import { isDriveReplaced } from './drive-things.ts';
 import type { KnownThing } from './things.ts';
 
 /** Whether a missing thing is gone because a user has replaced it, or has deleted or stopped it or its owner. */
 export function isDeleted(thing: KnownThing, facts: FactsView, hasSeen: HasSeen): boolean {
   const { kind, name, of: owner } = thing;
-  // The server lists pools from its database, including broken ones, so an unlisted pool was deleted.
-  if (kind === 'storage_pool') return true;
   if (isMemberRemoved(thing, facts)) return true;
-  if (kind === ANSWERED_PORT) return true;
-  if (kind === 'drive') return isDriveReplaced(thing, facts);
-  if (kind === 'chassis') return isChassisRetired(thing, facts);
-  if (kind === ADDRESS) return isAddressRemoved(thing, facts, hasSeen);
-  if (kind === ADVERTISED_PREFIX) return owner?.name === 'lxd' && isPrefixDeleted(facts, splitPrefixName(name).prefix);
-  if (kind === 'link')
-    return owner !== undefined && hasAllNetworks(facts) && !networksByName(facts).has(`default/${owner.name}`);
-  if (kind === 'gateway') return isGatewayDeleted(thing, facts);
+  switch (kind) {
+    // The server lists pools from its database, including broken ones, so an unlisted pool was deleted.
+    case 'storage_pool':
+    case ANSWERED_PORT:
+      return true;
+    case 'drive':
+      return isDriveReplaced(thing, facts);
+    case 'chassis':
+      return isChassisRetired(thing, facts);
+    case 'monitor':
+    case 'osd':
+    case 'daemon_socket':
+      return isDaemonRemoved(thing, facts);
+    case 'manager':
+    case 'mds':
+      return owner !== undefined && isUnlistedMember(owner.name, facts);
+    case ADDRESS:
+      return isAddressRemoved(thing, facts, hasSeen);
+    case ADVERTISED_PREFIX:
+      return owner?.name === 'lxd' && isPrefixDeleted(facts, splitPrefixName(name).prefix);
+    case 'link':
+      return owner !== undefined && hasAllNetworks(facts) && !networksByName(facts).has(`default/${owner.name}`);
+    case 'gateway':
+      return isGatewayDeleted(thing, facts);
+    default:
+      return isInstanceRetired(thing, facts);
+  }
+}
+
+function isInstanceRetired(thing: KnownThing, facts: FactsView): boolean {
   const instance = instanceOfTarget(thing);
   if (instance === undefined) return false;
   const view = viewCluster(facts);

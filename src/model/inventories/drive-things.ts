@@ -44,11 +44,16 @@ const findListed = (facts: FactsView, member: string, serial: string | undefined
     .get(member)
     ?.find(({ reports }) => reports.some((report) => isSameDrive(report, { id: '', serial })));
 
-/** Whether the daemons of a missing drive have moved to other drives, which can be in other bays. */
+/** Whether another drive has the bay of a missing one, or its daemons have moved to other drives. */
 export function isDriveReplaced(thing: KnownThing, facts: FactsView): boolean {
-  const [daemons, serial] = [recall(thing, 'daemons')?.split(','), recall(thing, 'serial')];
-  if (!daemons || !serial || findListed(facts, thing.member ?? '', serial)) return false;
+  const [daemons, serial, bay] = [recall(thing, 'daemons')?.split(','), recall(thing, 'serial'), recall(thing, 'bay')];
+  const { member = '' } = thing;
+  if (!serial || findListed(facts, member, serial)) return false;
   const isPresent = ({ reports }: Drive) => reports.some(({ source }) => source === thing.source);
+  // The BMC may give the new drive another id, and report its bay later than the host lists it.
+  const isSuccessor = (drive: Drive) => drive.bay === bay && drive.serial !== undefined && isPresent(drive);
+  if (bay !== undefined && drivesByMember(facts).get(member)?.some(isSuccessor)) return true;
+  if (!daemons) return false;
   return daemons
     .map((daemon) => drivesOfDaemon(facts, daemon))
     .every((drives) => drives.length > 0 && drives.every(isPresent));

@@ -33,8 +33,6 @@ export interface Inventory {
   readonly unread?: readonly string[] | 'others' | ((name: string) => boolean);
   /** Output: `Expectations` adds the names of all known things of this kind, so the source has them after a restart. */
   readonly restoredNames?: Set<string>;
-  /** Set if things only leave the list by a command. A new one then replaces a removed one, in either order. */
-  readonly isChangedByCommand?: true;
   /** Things in the configuration of the target. They are expected even if they were never seen. */
   readonly configured?: readonly ListedThing[];
 }

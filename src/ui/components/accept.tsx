@@ -1,4 +1,12 @@
-import { type DatedFinding, type FindingId, findingKey, mutedUntilOf } from '../../checks/framework/finding.ts';
+import {
+  type DatedFinding,
+  enumerate,
+  type FindingId,
+  findingKey,
+  mutedUntilOf,
+  titleOf,
+} from '../../checks/framework/finding.ts';
+import { optionsOf, removalOf } from '../../verdict/expectations/removal.ts';
 import { isWorseThanCause } from '../../verdict/findings/relate-findings.ts';
 import { isOutageIncident } from '../../verdict/incidents/incidents.ts';
 import type { Acceptance } from '../../verdict/silences/acceptances/acceptance.ts';
@@ -122,6 +130,32 @@ export function Accept({ findings }: { readonly findings: readonly DatedFinding[
 }
 
 const AFTER_RECOVERY = 'The acceptance ends early once the outage has been over for an hour.';
+
+/** Forgets the missing things among these faults. The menu lists them, because no button undoes this. */
+export function AcceptRemoval({ findings }: { readonly findings: readonly DatedFinding[] }) {
+  const { acceptToken, app } = usePage();
+  const removalOfFault = (finding: DatedFinding) => removalOf(finding, app.config.expectations);
+  const missing = findings.filter((one) => !one.isUnconfirmed && removalOfFault(one)).slice(0, MAX_FINDINGS);
+  if (missing.length === 0) return null;
+  const commands = missing.flatMap((one) => removalOfFault(one) ?? []).map((one) => commandOf(app, optionsOf(one)));
+  return (
+    <details class="menu accept">
+      <summary class="button">Removed on purpose…</summary>
+      <div class="popup">
+        <p>
+          rackwatch stops expecting {enumerate([...new Set(missing.map(titleOf))])}. Whatever returns is monitored
+          again.
+        </p>
+        <Form field="finding" ids={missing.map(({ key }) => key)}>
+          <button type="submit" class="button" name="removed" value="">
+            {missing.length === 1 ? 'Forget it' : `Forget all ${missing.length}`}
+          </button>
+        </Form>
+        {acceptToken === undefined && <code class="command">{commands.join('\n')}</code>}
+      </div>
+    </details>
+  );
+}
 
 /** One button for these acceptances, or their commands if the configuration allows no buttons. */
 export function EndAcceptances({ of }: { readonly of: readonly FindingId[] }) {

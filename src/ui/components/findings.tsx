@@ -6,7 +6,7 @@ import { adviceOf, needsAction } from '../../verdict/text/advice.ts';
 import type { IncidentParts } from '../../verdict/text/description.ts';
 import { usePage } from '../context.ts';
 import { urlOf, urlOfThing } from '../urls.ts';
-import { Accept, EndAcceptance, MutedUntil } from './accept.tsx';
+import { Accept, AcceptRemoval, EndAcceptance, MutedUntil } from './accept.tsx';
 import { Card, joined, Link, Mark, Since } from './basics.tsx';
 
 interface OfFinding {
@@ -94,6 +94,7 @@ function FindingRow({ finding }: OfFinding) {
       <div class="actions">
         <RunbookLink check={check} />
         <Accept findings={[finding]} />
+        <AcceptRemoval findings={[finding]} />
         <EndAcceptance finding={finding} />
       </div>
     </li>

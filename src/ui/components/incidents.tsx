@@ -10,7 +10,7 @@ import { nameAccepted } from '../../verdict/text/headline.ts';
 import { type Page, serverNote, usePage } from '../context.ts';
 import { partName } from '../looks.ts';
 import { urlOfThing } from '../urls.ts';
-import { Accept, AcceptedUntil, EndAcceptances } from './accept.tsx';
+import { Accept, AcceptedUntil, AcceptRemoval, EndAcceptances } from './accept.tsx';
 import { Link, Since, State } from './basics.tsx';
 import { EventRows } from './events.tsx';
 import { Action, Details, Effects, EvidenceAge, FindingRows, RunbookLink } from './findings.tsx';
@@ -60,6 +60,7 @@ function Summary({ incident }: OfIncident) {
       <div class="actions">
         <RunbookLink check={cause.check} />
         {!cause.isUnconfirmed && <Accept findings={[...causes, ...effects]} />}
+        <AcceptRemoval findings={causes} />
         <EndAcceptances of={acceptances} />
       </div>
     </div>

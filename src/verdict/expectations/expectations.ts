@@ -1,11 +1,12 @@
 import type { Logger } from 'pino';
 import type { ExpectationsConfig } from '../../config/expectations.ts';
 import type { Clock, ShiftTime } from '../../engine/clock.ts';
-import type { FactsView, HasSeen } from '../../engine/insight.ts';
+import type { HasSeen } from '../../engine/insight.ts';
 import { type Emit, gauge } from '../../engine/metric.ts';
 import { waiverOf } from '../../model/inventories/address-things.ts';
 import { isConnectivity } from '../../model/inventories/connectivity-things.ts';
 import { isDeleted } from '../../model/inventories/deleted-things.ts';
+import { isDeselected } from '../../model/inventories/deselected-things.ts';
 import { listMissingDrives } from '../../model/inventories/drive-things.ts';
 import { listers as allListers } from '../../model/inventories/index.ts';
 import type { KnownThing, Lister, Remembered } from '../../model/inventories/things.ts';
@@ -37,6 +38,9 @@ const savedGauge = gauge('rackwatch_expectations_saved', {
 });
 
 export const expectationMetrics = [expectedGauge, missingGauge, missingSinceGauge, missingDriveGauge, savedGauge];
+
+/** Missing things that are not reported are only kept to hide their children. The oldest ones beyond this are dropped. */
+const MAX_UNREPORTED = 1000;
 
 /** What the checks need to know about expected things. */
 export interface KnownThings {
@@ -97,7 +101,7 @@ export class Expectations {
   preview(observation: Observation): KnownThings {
     const learner = new Learner(this.#listers, this.#learner);
     learner.learn(observation, this.#config.expected);
-    this.#forget(learner, (thing) => isDeleted(thing, observation.facts, learner.memory.has));
+    this.#forget(learner, (thing) => isRemoved(thing, observation, learner.memory));
     return this.#knownIn(learner.memory, observation);
   }
 
@@ -137,10 +141,10 @@ export class Expectations {
 
   /** Compares the current things with the expected ones, and learns new ones. */
   observe(observation: Observation): KnownThings {
-    const { facts, nowMs } = observation;
+    const { nowMs } = observation;
     this.#learner.learn(observation, this.#config.expected);
     const monotonicMs = this.#clock?.monotonic() ?? nowMs;
-    this.#forgetObsolete(facts);
+    this.#forgetObsolete(observation);
     this.#store.saveIfDue(this.#config.state_file, this.#stateContent(), monotonicMs);
     return this.#knownIn(this.#learner.memory, observation);
   }
@@ -199,14 +203,21 @@ export class Expectations {
   }
 
   /** Forgets missing things that were accepted, or were deleted by their owner. */
-  #forgetObsolete(facts: FactsView): void {
+  #forgetObsolete(observation: Observation): void {
     const { state_file } = this.#config;
     const acceptances = this.#store.takeAcceptances(state_file);
     const isAccepted = (thing: KnownThing) => acceptances.some((pattern) => matches(pattern, thing));
     const { memory } = this.#learner;
     if (acceptances.length > 0)
       for (const waiver of memory.allMissing().filter(isAccepted).map(waiverOf)) if (waiver) memory.put(waiver);
-    this.#forget(this.#learner, (thing) => isDeleted(thing, facts, memory.has) || isAccepted(thing));
+    this.#forget(this.#learner, (thing) => isRemoved(thing, observation, memory) || isAccepted(thing));
+    const unreported = new Set([
+      ...memory.missing().filter((thing) => this.#isAccepted(thing)),
+      ...memory.removedZones(),
+    ]);
+    const newestFirst = [...unreported].sort((a, b) => (b.missingSinceMs ?? 0) - (a.missingSinceMs ?? 0));
+    const surplus = new Set(newestFirst.slice(MAX_UNREPORTED));
+    if (surplus.size > 0) this.#forget(this.#learner, (thing) => surplus.has(thing));
   }
 
   /** Only forgets things that are missing and not configured. */
@@ -216,3 +227,6 @@ export class Expectations {
     learner.memory.forget(learner.memory.allMissing().filter((thing) => !isConfigured(thing) && isObsolete(thing)));
   }
 }
+
+const isRemoved = (thing: KnownThing, { clusterValues, facts }: Observation, memory: ThingMemory): boolean =>
+  isDeselected(thing, clusterValues) || isDeleted(thing, facts, memory.has);

@@ -1,8 +1,8 @@
+import type { ClusterValues } from '../../config/cluster-values.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import type { KnownThing, Lister, TargetInventories } from '../../model/inventories/things.ts';
 import { migrateThings, migrationTo } from '../migration.ts';
 import { ThingMemory } from './memory.ts';
-import { forgetSucceeded } from './successors.ts';
 
 /** A target that is monitored, whether or not it has answered. */
 interface ObservedTarget {
@@ -19,6 +19,7 @@ export interface Observation {
   readonly targets: readonly ObservedTarget[];
   /** Configured sources, with a digest of their settings. */
   readonly sources: Readonly<Record<string, string>>;
+  readonly clusterValues?: ClusterValues | undefined;
   readonly nowMs: number;
 }
 
@@ -48,6 +49,8 @@ export class Learner {
     for (const entry of expected) this.#expect(entry, nowMs);
     this.#learnTargets(observation);
     for (const list of this.#listers) for (const inventories of list(facts)) this.#learnInventories(inventories, nowMs);
+    const current = new Set(observation.targets.map(keyOf));
+    for (const key of this.#inventories.keys()) if (!current.has(key)) this.#inventories.delete(key);
   }
 
   #expect(entry: Omit<KnownThing, 'sinceMs'>, nowMs: number): void {
@@ -80,26 +83,27 @@ export class Learner {
 
   #learnInventories(targetInventories: TargetInventories, nowMs: number): void {
     const { inventories, source, target } = targetInventories;
-    const key = JSON.stringify([source, target]);
+    const key = keyOf(targetInventories);
     if (this.#inventories.get(key) === targetInventories) return;
     this.#inventories.set(key, targetInventories);
-    for (const { configured = [], isChangedByCommand, kind, restoredNames, things, unread } of inventories) {
+    for (const { configured = [], kind, restoredNames, things, unread } of inventories) {
       const group = { source, target, kind };
       if (restoredNames && !this.#isCopy) for (const { name } of this.memory.thingsOf(group)) restoredNames.add(name);
       for (const thing of configured) this.#expect({ ...thing, ...group }, nowMs);
       this.memory.learn(group, things, nowMs, unread);
-      if (isChangedByCommand) forgetSucceeded(this.memory, group);
     }
   }
 
   /** Whether the configuration of the target lists the thing. */
-  isConfigured({ kind, name, source, target }: KnownThing): boolean {
-    const { inventories = [] } = this.#inventories.get(JSON.stringify([source, target])) ?? {};
+  isConfigured({ kind, name, ...owner }: KnownThing): boolean {
+    const { inventories = [] } = this.#inventories.get(keyOf(owner)) ?? {};
     return inventories.some(
       (inventory) => inventory.kind === kind && inventory.configured?.some((thing) => thing.name === name),
     );
   }
 }
+
+const keyOf = ({ source, target }: Pick<ObservedTarget, 'source' | 'target'>): string => `${source} ${target}`;
 
 const mayHideTargets = ({ isUnread = false, target, up }: ObservedTarget): boolean =>
   isUnread || (target === 'discovery' && !up);

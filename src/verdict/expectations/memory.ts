@@ -56,6 +56,11 @@ export class ThingMemory {
     return this.allMissing().filter((thing) => this.#missingParents(thing).length === 0 && !this.#isRemovedZone(thing));
   }
 
+  /** Zones that are missing on all servers. */
+  removedZones(): readonly KnownThing[] {
+    return this.allMissing().filter((thing) => this.#isRemovedZone(thing));
+  }
+
   /** Adds or replaces a thing. */
   put(thing: KnownThing): void {
     const group = this.#getOrCreateGroup(thing);
@@ -127,7 +132,7 @@ export class ThingMemory {
   }
 
   #delete(thing: GroupId & ListedName): void {
-    if (this.#getOrCreateGroup(thing).delete(thing.name)) this.#size--;
+    if (this.#groups.get(groupKey(thing))?.delete(thing.name)) this.#size--;
   }
 
   /** Forgets the predecessor of a new thing in the same slot, such as a drive of another model. */
@@ -144,7 +149,7 @@ export class ThingMemory {
     }
   }
 
-  /** Forgets the things, and children that went missing with them. They are learned again if they return. */
+  /** Forgets the things, and the children that go with them. They are learned again if they return. */
   forget(things: readonly KnownThing[]): void {
     const forgotten = new Set(things);
     if (forgotten.size === 0) return;
@@ -152,10 +157,11 @@ export class ThingMemory {
     do {
       previousSize = forgotten.size;
       for (const thing of this.all())
-        if (this.#missingParents(thing).some((parent) => forgotten.has(parent) && wentMissingTogether(parent, thing)))
+        if (this.#missingParents(thing).some((parent) => forgotten.has(parent) && goesWith(parent, thing)))
           forgotten.add(thing);
     } while (forgotten.size > previousSize);
     for (const thing of forgotten) this.#delete(thing);
+    for (const [key, group] of this.#groups) if (group.size === 0) this.#groups.delete(key);
     this.changeCount += forgotten.size;
   }
 
@@ -201,6 +207,10 @@ const wentMissingTogether = (
   { missingSinceMs: parentMs = 0 }: KnownThing,
   { missingSinceMs: childMs = parentMs }: KnownThing,
 ): boolean => childMs >= parentMs - MAX_DETECTION_DELAY_MS;
+
+/** Nothing could show the return of a thing whose source or target is gone. */
+const goesWith = (parent: KnownThing, child: KnownThing): boolean =>
+  parent.target === '' || wentMissingTogether(parent, child);
 
 /** Only the target is foreign text, so it comes last. */
 const groupKey = ({ kind, source, target }: GroupId): string => `${source}\n${kind}\n${target}`;

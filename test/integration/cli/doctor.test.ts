@@ -207,12 +207,15 @@ test('--source only reads and reports one source', async () => {
   expect([wrong.code, wrong.stderr]).toEqual([1, `rackwatch: source ovn is not configured in ${file}\n`]);
 });
 
-test('--source does not miss the other sources that serve has read', async () => {
+test('a source that serve has read is not missing after its removal, or with --source', async () => {
   const things = [{ source: 'rackwatch', target: '', kind: 'source', name: 'ceph', sinceMs: 0 }];
   const expectations = { state_file: configFile(JSON.stringify({ version: 1, sources: {}, things })) };
   const file = configFile(JSON.stringify({ ...oneBmc({}), expectations }));
-  expect((await rackwatch('doctor', '--config', file)).stdout).toContain('ceph is gone');
-  expect((await rackwatch('doctor', '--config', file, '--source', 'bmc')).stdout).not.toContain('ceph');
+  for (const options of [[], ['--source', 'bmc']]) {
+    const { stdout } = await rackwatch('doctor', '--config', file, ...options);
+    expect(stdout).toContain('bmc');
+    expect(stdout).not.toContain('ceph');
+  }
 });
 
 test('no source uses the configured proxy, or that of the environment', async () => {

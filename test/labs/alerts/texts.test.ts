@@ -95,6 +95,11 @@ describeLab('promtool', () => {
     expect(await renderWith(name, [series])).toMatchObject({ summary });
   });
 
+  test('ExpectedMissing has the command that forgets this one thing', async () => {
+    const { description } = (await renderWith('ExpectedMissing', [])) ?? {};
+    expect(description).toMatch(/run: sudo rackwatch accept --source=\w+ --target='ovn' --kind=\w+ --name='dns1'$/);
+  });
+
   test('the annotation verdict names the main cause', async () => {
     const series = [
       'rackwatch_verdict{part="cluster",state="broken"}',

@@ -128,15 +128,36 @@ test('a target that is no longer discovered is missing, and includes its things'
   expect(see(other, { b2: { up: false } })).toEqual([]);
 });
 
-test('a target that was removed from the configuration is not missing, but a removed source is', () => {
+test('a target or source that was removed from the configuration is forgotten, with what it had lost', () => {
   const it = start();
-  see(it, { ...complete, b2: {} }, { box: 'x', other: 'y' });
-  expect(see(it, { b2: {} }, { box: 'changed', other: 'y' })).toEqual([]);
-  expect(see(it, { b2: {} }, { box: 'changed' })).toEqual(['rackwatch source other']);
-  expect(see(it, {}, {})).toEqual(['rackwatch source box', 'rackwatch source other']);
-  appendAcceptances(file, [{ kind: 'source' }]);
-  see(it, {}, {});
-  expect(emitted(it)).toEqual({ rackwatch_expectations_saved: 1 });
+  const sources = { box: 'x', other: 'y' };
+  see(it, { ...complete, b2: complete.b1 }, sources);
+  const lacking = { facts: { slots: ['a', 'b'], discs: ['a/1'] } };
+  expect(see(it, { b1: lacking, b2: lacking }, sources)).toEqual(['box b1 disc b/1', 'box b2 disc b/1']);
+  now += HOUR;
+  expect(see(it, { b2: lacking }, { box: 'changed' })).toEqual(['box b2 disc b/1']);
+  expect(see(it, {}, {})).toEqual([]);
+  expect([...it.things.all()]).toEqual([]);
+});
+
+test('accepting a discovered target also forgets what it had lost long before', () => {
+  const it = start();
+  see(it, { ...complete, b2: {} });
+  see(it, { b1: { facts: { slots: ['a', 'b'], discs: ['a/1'] } }, b2: {} });
+  now += HOUR;
+  expect(see(it, { b2: {} })).toEqual(['box target b1']);
+  appendAcceptances(file, [{ name: 'b1' }]);
+  expect(see(it, { b2: {} })).toEqual([]);
+});
+
+test('things that the configuration accepts do not pile up', () => {
+  const it = start({ accepted: [{ kind: 'slot' }] }, false);
+  for (let round = 0; round < 8; round++) {
+    now += HOUR;
+    const slots = Array.from({ length: 250 }, (_, index) => `${round}-${index}`);
+    expect(see(it, { b1: { facts: { slots, discs: slots.map((slot) => `${slot}/1`) } } })).toEqual([]);
+  }
+  expect(it.things.allMissing()).toHaveLength(2 * 1000);
 });
 
 test.each(['x', 'changed'])('a discovered target is kept until discovery is read, with the digest %s', (box) => {

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../src/engine/units.ts';
+import { appendAcceptances as appendRemovals } from '../../../src/verdict/expectations/state-file.ts';
 import { findingsOf, type Verdict } from '../../../src/verdict/incidents/verdict.ts';
 import { appendAcceptances } from '../../../src/verdict/silences/acceptances/files.ts';
 import { appendPlannedWork } from '../../../src/verdict/silences/planned-work/file.ts';
@@ -9,7 +10,7 @@ import { start } from '../assessing.ts';
 import { scrapeAlerts, Trace } from '../trace/trace.ts';
 import { Judge } from './judge.ts';
 import { Pager } from './pager.ts';
-import { type InstanceName, instanceNames, SITE, World } from './world.ts';
+import { type InstanceName, instanceNames, World } from './world.ts';
 
 /* Generated histories of faults, repairs, acceptances, planned work, restarts and steps of the clock. */
 
@@ -20,8 +21,6 @@ const acceptances = {
   'until it ends': { forMs: 30 * DAY_MS, fields: { endsWithFault: true }, endsAfterMs: 0 },
   'with the button': { forMs: 7 * DAY_MS, fields: { endsAfterRecovery: true }, endsAfterMs: HOUR_MS },
 };
-
-const things = ['server.a', 'server.b', 'instance.p.web', 'instance.p.db', 'instance.p.git', SITE];
 
 /** A world, the rackwatch that watches it, and its owner. */
 class History {
@@ -49,11 +48,18 @@ class History {
     return this.#verdict?.acceptances ?? [];
   }
 
+  /** The things whose faults have a card. The only server is silent under the name of its API. */
+  #listShown(): readonly string[] {
+    const findings = this.#verdict?.groups.flatMap((group) => group.findings) ?? [];
+    return findings.map(({ silence, thing }) => (silence ? `server.${this.world.deadMember}` : thing));
+  }
+
   note(text: string): void {
     this.trace.lines.push(`${this.#seconds} ${text}`);
   }
 
-  pass(minutes: number, stepMs = SCRAPE_MS): void {
+  /** @param judgedMs how much of each step counts as time in which the owner waits for a notification */
+  pass(minutes: number, stepMs = SCRAPE_MS, judgedMs = stepMs): void {
     for (let passedMs = 0; passedMs < minutes * MINUTE_MS; passedMs += stepMs) {
       const [headlineBefore, violationCount] = [this.headline, this.judge.violations.length];
       this.world.advance(stepMs);
@@ -62,7 +68,10 @@ class History {
       const samples = scrapeAlerts(this.#evaluator);
       this.trace.add(this.#seconds, samples);
       const messages = this.pager.scrape(samples, stepMs);
-      this.judge.observe({ headline: this.headline, messages, open: this.pager.open }, stepMs);
+      this.judge.observe(
+        { headline: this.headline, shown: this.#listShown(), messages, open: this.pager.open },
+        judgedMs,
+      );
       if (this.headline !== headlineBefore) this.note(`  page: ${this.headline}`);
       for (const { id, reason, text } of messages)
         this.note(`  ${reason === undefined ? 'opens' : `closes (${reason})`} ${id}: ${text}`);
@@ -80,8 +89,29 @@ class History {
     const untilMs = this.world.nowMs + forMs;
     this.note(`  accepts ${check} of ${thing}`);
     appendAcceptances(this.#stateFile, [{ check, state, thing, unread: [], untilMs, ...fields }]);
-    const accepted = silence || !things.concat('server.c').includes(thing) ? `server.${this.world.deadMember}` : thing;
+    const accepted = silence || !this.world.listThings().includes(thing) ? `server.${this.world.deadMember}` : thing;
     this.judge.addSilence({ kind: 'accepted', things: [accepted], untilMs, endsAfterMs });
+  }
+
+  /** Nothing happens while `app` can't be started, because it would then need an hour to be expected again. */
+  waitForDays(): void {
+    this.world.start('app');
+    if (this.world.instances.get('app')?.state === 'stopped') return;
+    this.pass(5, 4 * SCRAPE_MS);
+    this.pass(3 * 24 * 60, 9 * HOUR_MS, SCRAPE_MS);
+  }
+
+  backUp(name: InstanceName): void {
+    this.world.stop(name, 'stopped');
+    this.pass(2);
+    this.world.start(name);
+    this.pass(1);
+  }
+
+  acceptRemovalOfFan(): void {
+    if (this.world.fan !== 'lost') return;
+    appendRemovals(this.#stateFile, [{ kind: 'fan', name: 'FAN2' }]);
+    this.world.fan = 'removed';
   }
 
   plan(thing: string, minutes: number): void {
@@ -96,8 +126,11 @@ class History {
     this.judge.endPlannedWork();
   }
 
-  async restartRackwatch(absentSeconds: number): Promise<void> {
+  /** @param meanwhile can change the stored files */
+  async restartRackwatch(absentSeconds: number, meanwhile?: (stateFile: string) => void): Promise<void> {
     await this.#evaluator.close();
+    meanwhile?.(this.#stateFile);
+    this.judge.noteRestart();
     this.world.forgetEvents();
     this.world.advance(1000 * absentSeconds);
     this.#seconds += absentSeconds;
@@ -122,12 +155,24 @@ function listSteps(members: readonly string[]): readonly (readonly [string, Step
     [`${name} crashes`, ({ world }) => world.stop(name, 'crashed')],
     [`${name} is stopped`, ({ world }) => world.stop(name, 'stopped')],
     [`${name} is started`, ({ world }) => world.start(name)],
+    [
+      `${name} crashes after its backup`,
+      (history) => {
+        history.backUp(name);
+        history.world.stop(name, 'crashed');
+      },
+    ],
     [`work on ${name} is announced`, (history) => history.plan(`instance.p.${name}`, 15)],
   ];
   const each = <T>(values: readonly T[], step: (value: T) => [string, Step]) => values.map(step);
   return [
     ...instanceNames.flatMap(ofInstance),
     ['all instances are started', ({ world }) => instanceNames.map((name) => world.start(name))],
+    ['app is deleted', ({ world }) => world.delete('app')],
+    ['the fan disappears', ({ world }) => world.fan === 'present' && Object.assign(world, { fan: 'lost' })],
+    ['the fan returns', ({ world }) => Object.assign(world, { fan: 'present' })],
+    ['the fan was removed on purpose', (history) => history.acceptRemovalOfFan()],
+    ...each([1, 2], () => ['three days pass', (history) => history.waitForDays()]),
     ...each([true, false], (isPortOpen) => [
       `the port ${isPortOpen ? 'opens' : 'closes'}`,
       ({ world }) => Object.assign(world, { isPortOpen }),
@@ -156,6 +201,7 @@ function checkRecovery(history: History): void {
   history.note('everything is repaired');
   world.bootServer();
   world.isPortOpen = true;
+  world.fan = 'present';
   for (const name of instanceNames) world.start(name);
   history.endPlannedWork();
   history.pass(10, 2 * SCRAPE_MS);

@@ -1,12 +1,15 @@
 import { MINUTE_MS } from '../../../src/engine/units.ts';
 import { PUBLIC } from '../../checks/probes/cluster.ts';
 import type { Message } from './pager.ts';
-import { instanceNames, SITE, type World } from './world.ts';
+import { FAN, instanceNames, SITE, type World } from './world.ts';
 
 /* The judge only knows the simulated truth, what the owner has done, and what the owner sees. */
 
 /** The longest documented way to a notification is that of a requested stop, here with a restart of rackwatch in it. */
 const NOTIFIES_AFTER_MS = 12 * MINUTE_MS;
+
+/** The alert about a missing part waits for 15 minutes, and starts again with rackwatch. */
+const NOTIFIES_OF_PART_AFTER_MS = 17 * MINUTE_MS;
 
 /** A closing message comes this long after the end at most, if rackwatch restarts in between. */
 const CLOSES_AFTER_MS = 10 * MINUTE_MS;
@@ -23,6 +26,15 @@ export interface Silence {
   readonly endsAfterMs?: number;
 }
 
+/** What the owner sees after a scrape. */
+interface Seen {
+  readonly headline: string;
+  /** The ids of the things whose faults are on the Overview. */
+  readonly shown: readonly string[];
+  readonly messages: readonly Message[];
+  readonly open: readonly Message[];
+}
+
 export class Judge {
   readonly violations: string[] = [];
   readonly #world: World;
@@ -34,6 +46,8 @@ export class Judge {
   readonly #lastSilencedMs = new Map<string, number>();
   /** Since when a thing has been down without a notification or a silence. */
   readonly #unreportedSinceMs = new Map<string, number>();
+  /** The things that have been on the Overview since they went down. */
+  readonly #shown = new Set<string>();
 
   constructor(world: World) {
     this.#world = world;
@@ -48,26 +62,41 @@ export class Judge {
     for (const silence of this.#silences) if (silence.kind === 'planned') this.#silences.delete(silence);
   }
 
-  observe(seen: { headline: string; messages: readonly Message[]; open: readonly Message[] }, stepMs: number): void {
+  noteRestart(): void {
+    this.#unreportedSinceMs.set(FAN, this.#elapsedMs);
+  }
+
+  observe(seen: Seen, stepMs: number): void {
     this.#elapsedMs += stepMs;
     const down = this.#world.listDown();
     this.#followTruth(down);
     // The cluster needs 20 s to miss a member.
-    const lost = down.filter((thing) => !thing.startsWith('server.'));
+    const lost = down.filter((thing) => !thing.startsWith('server.') && !(thing === FAN && this.#isSilenced(thing)));
     if (lost.length > 0 && seen.headline.startsWith('All is well')) this.#report(`"All is well" without ${lost}`);
     for (const message of seen.messages)
       if (message.reason === undefined) this.#judgeOpening(message, down);
       else this.#judgeClosing(message, message.reason);
-    for (const thing of this.#listThings()) this.#judgeLasting(thing, down, seen.open);
+    for (const thing of this.#world.listThings()) {
+      this.#judgeLasting(thing, down, seen.open);
+      this.#judgeOverview(thing, down, seen.shown);
+    }
   }
 
-  #listThings(): readonly string[] {
-    const servers = this.#world.members.map((member) => `server.${member}`);
-    return [...servers, ...instanceNames.map((name) => `instance.p.${name}`), SITE];
+  /** A lasting fault only leaves the Overview through a repair, an acceptance or its owner's deletion. */
+  #judgeOverview(thing: string, down: readonly string[], shown: readonly string[]): void {
+    const causes = this.#world.listNeeded(thing).filter((needed) => down.includes(needed));
+    if (!down.includes(thing) || this.#isSilenced(thing)) this.#shown.delete(thing);
+    else if (shown.includes(thing)) this.#shown.add(thing);
+    else if (this.#shown.has(thing) && !causes.some((cause) => shown.includes(cause)))
+      this.#report(`${thing} has left the Overview without a repair`);
+  }
+
+  #isSilenced(thing: string): boolean {
+    return ['accepted', 'planned'].some((kind) => this.#ageOf(this.#lastSilencedMs, `${kind} ${thing}`) === 0);
   }
 
   #followTruth(down: readonly string[]): void {
-    for (const thing of this.#listThings())
+    for (const thing of this.#world.listThings())
       (down.includes(thing) ? this.#lastDownMs : this.#lastUpMs).set(thing, this.#elapsedMs);
     for (const silence of this.#silences) {
       const { endsAfterMs = Number.POSITIVE_INFINITY, kind, things, untilMs } = silence;
@@ -75,7 +104,7 @@ export class Judge {
       if (isOver) this.#silences.delete(silence);
       // A clock that steps back revives a silence.
       if (untilMs <= this.#world.nowMs) continue;
-      for (const thing of this.#listThings())
+      for (const thing of this.#world.listThings())
         if (things.some((silenced) => silenced === 'everything' || this.#world.listNeeded(thing).includes(silenced)))
           this.#lastSilencedMs.set(`${kind} ${thing}`, this.#elapsedMs);
     }
@@ -90,6 +119,7 @@ export class Judge {
     const words = `${id} ${text}`;
     const server = /^(?:server\.|Member\w+ )(\w)$/.exec(id)?.[1] ?? (/^(target|cluster)/i.test(id) ? 'a' : '');
     if (server) return [`server.${server}`];
+    if (words.includes('FAN2')) return [FAN];
     const named = instanceNames.filter((name) => new RegExp(`\\b${name}\\b`).test(words));
     return [...named.map((name) => `instance.p.${name}`), ...(words.includes(PUBLIC) ? [SITE] : [])];
   }
@@ -115,12 +145,10 @@ export class Judge {
   #judgeLasting(thing: string, down: readonly string[], open: readonly Message[]): void {
     const causes = this.#world.listNeeded(thing).filter((needed) => down.includes(needed));
     const isReported = open.some((message) => this.#listSubjects(message).some((subject) => causes.includes(subject)));
-    const isSilenced = ['accepted', 'planned'].some(
-      (kind) => this.#ageOf(this.#lastSilencedMs, `${kind} ${thing}`) === 0,
-    );
-    if (!down.includes(thing) || isReported || isSilenced) this.#unreportedSinceMs.set(thing, this.#elapsedMs);
-    else if (this.#ageOf(this.#unreportedSinceMs, thing) > NOTIFIES_AFTER_MS)
-      this.#report(`no notification for ${thing}`);
+    const limitMs = thing === FAN ? NOTIFIES_OF_PART_AFTER_MS : NOTIFIES_AFTER_MS;
+    if (!down.includes(thing) || isReported || this.#isSilenced(thing))
+      this.#unreportedSinceMs.set(thing, this.#elapsedMs);
+    else if (this.#ageOf(this.#unreportedSinceMs, thing) > limitMs) this.#report(`no notification for ${thing}`);
   }
 
   #report(violation: string): void {

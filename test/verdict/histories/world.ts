@@ -3,11 +3,17 @@ import { cluster, forward, PUBLIC } from '../../checks/probes/cluster.ts';
 import { viewsOf } from '../assessing.ts';
 import { guest, network } from '../guests.ts';
 
-export const instanceNames = ['web', 'db', 'git'] as const;
+export const instanceNames = ['web', 'db', 'git', 'app'] as const;
 export type InstanceName = (typeof instanceNames)[number];
 
 /** The id of the probe of the published port of `web`. */
 export const SITE = `probe.${PUBLIC}:80`;
+
+/** The id of the finding about a fan of the switch. */
+export const FAN = 'missing.switch.sw1.fan.FAN2';
+
+/** It has no `boot.autostart`, so its owner may stop it. */
+const OPTIONAL: InstanceName = 'app';
 
 const OFFLINE_AFTER_MS = 20_000;
 const AUTOSTART_AFTER_MS = 30_000;
@@ -16,17 +22,22 @@ const STALE_AFTER_MS = 180_000;
 interface Instance {
   readonly member: string;
   /** `halted`: it has stopped with its server, which will start it again. */
-  state: 'running' | 'crashed' | 'stopped' | 'halted';
+  state: 'running' | 'crashed' | 'stopped' | 'halted' | 'deleted';
   startedAtMs: number;
   stoppedAtMs: number;
   /** The running rackwatch has received the event of its stop. */
   wasStopSeen: boolean;
 }
 
-/** The simulated truth: three instances with autostart and a published port, on one server or on three. */
+const isDown = (name: InstanceName, state: Instance['state']): boolean =>
+  state === 'stopped' ? name !== OPTIONAL : state !== 'running' && state !== 'deleted';
+
+/** The simulated truth: four instances and a published port, on one server or on three, and a switch with two fans. */
 export class World {
   nowMs = Date.parse('2027-01-01');
   isPortOpen = true;
+  /** `removed`: its owner has said that it is gone on purpose. */
+  fan: 'present' | 'lost' | 'removed' = 'present';
   readonly members: readonly string[];
   readonly instances: ReadonlyMap<InstanceName, Instance>;
   /** One at most, because two would cost the cluster its quorum. */
@@ -55,12 +66,19 @@ export class World {
     return this.#dead?.member;
   }
 
-  /** The ids of the things that don't work. */
+  /** The ids of all things that can fail. */
+  listThings(): readonly string[] {
+    const servers = this.members.map((member) => `server.${member}`);
+    return [...servers, ...instanceNames.map((name) => `instance.p.${name}`), SITE, FAN];
+  }
+
+  /** The ids of the things that don't work, although they should. */
   listDown(): readonly string[] {
     return [
       ...(this.#dead ? [`server.${this.#dead.member}`] : []),
-      ...[...this.instances].filter(([, { state }]) => state !== 'running').map(([name]) => `instance.p.${name}`),
+      ...[...this.instances].filter(([name, { state }]) => isDown(name, state)).map(([name]) => `instance.p.${name}`),
       ...(this.#isSiteUp() ? [] : [SITE]),
+      ...(this.fan === 'lost' ? [FAN] : []),
     ];
   }
 
@@ -78,8 +96,13 @@ export class World {
 
   start(name: InstanceName): void {
     const instance = this.instances.get(name);
-    if (instance && instance.state !== 'running' && instance.member !== this.deadMember)
+    if (instance && !['running', 'deleted'].includes(instance.state) && instance.member !== this.deadMember)
       Object.assign(instance, { state: 'running', startedAtMs: this.nowMs, wasStopSeen: false });
+  }
+
+  delete(name: InstanceName): void {
+    const instance = this.instances.get(name);
+    if (instance && instance.member !== this.deadMember) instance.state = 'deleted';
   }
 
   killServer(member: string): void {
@@ -126,7 +149,9 @@ export class World {
     const failure = this.#isSiteUp() ? undefined : ({ step: 'connect', reason: 'fails', ...how } as const);
     const [answer, ...probes] = viewsOf(
       cluster({
-        instances: [...this.instances].map(([name, instance], index) => this.#describe(name, instance, index)),
+        instances: [...this.instances].flatMap(([name, instance], index) =>
+          instance.state === 'deleted' ? [] : this.#describe(name, instance, index),
+        ),
         facts: { members, stops, networks: [network({ forwards: [forward('80')] })] },
         results: [{ failure, passedAtMs: this.nowMs - this.#sincePassMs }],
       }),
@@ -139,7 +164,13 @@ export class World {
       snapshot: hasSnapshot ? this.#lastAnswer?.snapshot : undefined,
       lastCycle: { outcomes: [{ collector: 'any', failure: { code: 'timeout', message: 'timed out after 9 s' } }] },
     };
-    return [(isSilent ? silence : answer) as TargetView, ...probes];
+    return [(isSilent ? silence : answer) as TargetView, ...probes, ...this.#readSwitch()];
+  }
+
+  #readSwitch(): TargetView[] {
+    const names = this.fan === 'present' ? ['FAN1', 'FAN2'] : ['FAN1'];
+    const components = names.map((name) => ({ kind: 'fan', name, health: 'ok' }));
+    return viewsOf({ switch: [{ target: 'sw1', facts: { components } }] });
   }
 
   #isSiteUp(): boolean {
@@ -151,7 +182,13 @@ export class World {
     const isRunning = state === 'running';
     return {
       ...guest(name, isRunning ? `10.94.0.${index + 2}` : undefined),
-      ...{ uuid: name, member, pools: ['local'], autostart: true, lastUsedAt: startedAtMs / 1000 },
+      ...{
+        uuid: name,
+        member,
+        pools: ['local'],
+        autostart: name === OPTIONAL ? undefined : true,
+        lastUsedAt: startedAtMs / 1000,
+      },
       state: member === this.deadMember ? 'error' : isRunning ? 'running' : 'stopped',
       lastPowerRunning: isRunning || state === 'halted',
       ...(state === 'stopped' && wasStopSeen && { isStopRequested: true, requestedStopAtMs: stoppedAtMs }),
