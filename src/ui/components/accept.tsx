@@ -143,8 +143,8 @@ export function AcceptRemoval({ findings }: { readonly findings: readonly DatedF
       <summary class="button">Removed on purpose…</summary>
       <div class="popup">
         <p>
-          rackwatch stops expecting {enumerate([...new Set(missing.map(titleOf))])}. Whatever returns is monitored
-          again.
+          {acceptToken === undefined ? 'After this command, rackwatch' : 'rackwatch then'} no longer expects{' '}
+          {enumerate([...new Set(missing.map(titleOf))])}. Whatever returns is monitored again.
         </p>
         <Form field="finding" ids={missing.map(({ key }) => key)}>
           <button type="submit" class="button" name="removed" value="">
