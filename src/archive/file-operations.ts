@@ -99,6 +99,23 @@ export class FileOperations {
     });
   }
 
+  /** Waits until the file or folder is on the disk. Some file systems cannot sync a folder. */
+  sync(path: string): void {
+    this.#withFile(path, this.#fs.constants.O_RDONLY, (descriptor, stats) => {
+      try {
+        this.#fs.fsyncSync(descriptor);
+      } catch (error) {
+        if (!stats.isDirectory()) throw error;
+      }
+    });
+  }
+
+  /** @throws unless each file in the folder can be read */
+  assertReadable(folder: string): void {
+    for (const name of this.#fs.readdirSync(folder))
+      this.#withFile(`${folder}/${name}`, this.#fs.constants.O_RDONLY, (descriptor) => this.#readAt(descriptor, 0, 1));
+  }
+
   /** Appends lines, unless the file ends with them. @returns its new size */
   append(file: string, lines: string): number {
     const { O_APPEND, O_CREAT, O_RDWR } = this.#fs.constants;

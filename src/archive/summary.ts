@@ -1,10 +1,10 @@
 import { delay } from '../engine/clock.ts';
 import { HOUR_MS, WEEK_MS } from '../engine/units.ts';
 import { isOfInstance, type Measure } from '../usage/measures.ts';
-import { startOfWeek } from './journal.ts';
 import { type Grid, Means, periodOf } from './means.ts';
 import { type Placement, ServerSums } from './server-sums.ts';
 import type { Block, DecodedRow, SeriesId, ValueFiles } from './values.ts';
+import { startOfWeek } from './week-folders.ts';
 
 /** Enough for a sparkline. */
 const COARSE_STEPS = 24;

@@ -1,6 +1,7 @@
 import { MINUTE_MS } from '../engine/units.ts';
+import { renameKeys } from '../usage/usage.ts';
 import { lastDays, type Period, unite } from './calendar.ts';
-import type { Journal } from './journal.ts';
+import type { Journals } from './journals.ts';
 import {
   type Condition,
   keyOfSubject,
@@ -39,8 +40,8 @@ export class UptimeRecorder {
   #recent: { readonly stored: UptimeByDay; readonly keys: ReadonlySet<string> } | undefined;
 
   /** @param write runs a write, and handles its error */
-  constructor(journal: Journal, write: (append: () => void) => void) {
-    this.#file = new UptimeFile(journal);
+  constructor(journals: Journals, isYoung: (instance: string) => boolean, write: (append: () => void) => void) {
+    this.#file = new UptimeFile(journals, isYoung);
     this.#write = write;
   }
 
@@ -74,6 +75,22 @@ export class UptimeRecorder {
     const row = this.#row;
     [this.#row, this.#recent] = [undefined, undefined];
     if (row) this.#write(() => this.#file.append(row, row.times));
+  }
+
+  /** Hands the time that is not written yet to the next checkpoint. */
+  draft(): void {
+    if (this.#row) this.#file.append(this.#row, this.#row.times, 'draft');
+  }
+
+  /** @param newNames of instances, by their old ones */
+  rename(newNames: ReadonlyMap<string, string>): void {
+    const keyOf = (name: string) => keyOfSubject({ kind: 'instance', name });
+    if (this.#row) renameKeys(this.#row.times, new Map([...newNames].map(([from, to]) => [keyOf(from), keyOf(to)])));
+    this.invalidate();
+  }
+
+  invalidate(): void {
+    this.#recent = undefined;
   }
 
   /** Includes the time that is not written yet. */

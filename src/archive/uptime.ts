@@ -1,7 +1,9 @@
 import { MINUTE_MS } from '../engine/units.ts';
 import { daysOf, overlapMs, type Period, unite } from './calendar.ts';
-import { type Journal, startOfWeek } from './journal.ts';
-import { type Rows, Table } from './table.ts';
+import { tryAll } from './journal.ts';
+import type { Journals } from './journals.ts';
+import { type RowKind, type Rows, Table } from './table.ts';
+import { startOfWeek } from './week-folders.ts';
 
 /** In the order in which they are stored. `planned`: down for a maintenance. `stopped`: by its owner. */
 export const conditions = ['up', 'down', 'planned', 'stopped'] as const;
@@ -115,8 +117,7 @@ interface Cells {
 }
 
 /** Returns the rows in which the cluster was read. */
-function addRows(uptime: UptimeByDay, day: number, { names, rows }: Rows<Cells>, keys?: ReadonlySet<string>) {
-  const isWanted = (name: string) => keys?.has(name) ?? true;
+function addRows(uptime: UptimeByDay, day: number, { names, rows }: Rows<Cells>, isWanted: (key: string) => boolean) {
   const monitoring = names.indexOf(keyOfSubject(MONITORING));
   const monitored: Period[] = [];
   let allMs = 0;
@@ -148,39 +149,59 @@ function withoutOverlaps<Row extends Period>(rows: readonly Row[]): readonly Row
   return kept;
 }
 
-export class UptimeFile {
-  readonly #journal: Journal;
-  readonly #table: Table<Cells>;
+const encode = ({ fromMs, toMs }: Period, columns: readonly (Readonly<Times> | undefined)[]): Cells => ({
+  others: columns.flatMap((times, column) =>
+    times?.up === toMs - fromMs && times.down === 0 ? [] : [[column, ...(times ? listTimes(times) : [])] as const],
+  ),
+});
 
-  constructor(journal: Journal) {
-    this.#journal = journal;
-    this.#table = new Table(journal, 'uptime');
+export class UptimeFile {
+  readonly #journals: Journals;
+  readonly #isYoung: (instance: string) => boolean;
+  readonly #lasting: Table<Cells>;
+  /** It repeats the column of `MONITORING`, which tells for how long its instances could be read. */
+  readonly #young: Table<Cells>;
+
+  constructor(journals: Journals, isYoung: (instance: string) => boolean = () => false) {
+    this.#journals = journals;
+    this.#isYoung = isYoung;
+    this.#lasting = new Table(journals.lasting, 'uptime', journals.renames);
+    this.#young = new Table(journals.young, 'uptime', journals.renames);
   }
 
   /** @param period within one day. @param times by the key of their subject */
-  append(period: Period, times: ReadonlyMap<string, Readonly<Times>>): void {
-    this.#table.append(period, times, (columns) => ({
-      others: columns.flatMap((own, column) =>
-        own?.up === period.toMs - period.fromMs && own.down === 0
-          ? []
-          : [[column, ...(own ? listTimes(own) : [])] as const],
-      ),
-    }));
+  append(period: Period, times: ReadonlyMap<string, Readonly<Times>>, kind: RowKind = 'final'): void {
+    const rows = Map.groupBy(times, ([key]) => {
+      const subject = parseKey(key);
+      return subject.kind === 'instance' && this.#isYoung(subject.name) ? this.#young : this.#lasting;
+    });
+    const monitoring = keyOfSubject(MONITORING);
+    rows.get(this.#young)?.push([monitoring, times.get(monitoring) ?? noTimes()]);
+    tryAll(rows, ([table, row]) => table.append(period, new Map(row), (columns) => encode(period, columns), kind));
   }
 
   /** @param keys of the wanted subjects. By default, all are read. */
   read(period: Period, keys?: ReadonlySet<string>): UptimeByDay {
     const uptime = new UptimeByDay(period);
-    if (this.#journal.weeks().some((weekMs) => weekMs < startOfWeek(period.fromMs))) uptime.firstMs = 0;
-    const groups = this.#table.read(period, (rows) => {
-      for (const { fromMs } of rows) uptime.firstMs = Math.min(uptime.firstMs, fromMs);
-      return withoutOverlaps(rows);
-    });
-    const monitored: Period[] = [];
-    for (const { names, rows } of groups)
-      for (const [day, ofDay] of Map.groupBy(rows, ({ fromMs }) => uptime.dayAt(fromMs)))
-        monitored.push(...addRows(uptime, day, { names, rows: ofDay }, keys));
-    uptime.monitored = unite(monitored);
+    if (this.#journals.lasting.weeks().some((weekMs) => weekMs < startOfWeek(period.fromMs))) uptime.firstMs = 0;
+    const isWanted = (key: string) => keys?.has(key) ?? true;
+    uptime.monitored = unite(addTable(uptime, this.#lasting, period, isWanted));
+    const isInstance = (key: string) => key.startsWith('instance ');
+    if (keys?.keys().some(isInstance) ?? true)
+      addTable(uptime, this.#young, period, (key) => isInstance(key) && isWanted(key));
     return uptime;
   }
+}
+
+/** Returns the rows in which the cluster was read. */
+function addTable(uptime: UptimeByDay, table: Table<Cells>, period: Period, isWanted: (key: string) => boolean) {
+  const groups = table.read(period, (rows) => {
+    for (const { fromMs } of rows) uptime.firstMs = Math.min(uptime.firstMs, fromMs);
+    return withoutOverlaps(rows);
+  });
+  const monitored: Period[] = [];
+  for (const { names, rows } of groups)
+    for (const [day, ofDay] of Map.groupBy(rows, ({ fromMs }) => uptime.dayAt(fromMs)))
+      monitored.push(...addRows(uptime, day, { names, rows: ofDay }, isWanted));
+  return monitored;
 }

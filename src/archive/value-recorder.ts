@@ -1,9 +1,9 @@
 import { HOUR_MS, MINUTE_MS } from '../engine/units.ts';
-import { graphedMeasures, type Measure } from '../usage/measures.ts';
+import { graphedMeasures, isNamedAfterInstance, type Measure } from '../usage/measures.ts';
 import { isInMemory, type RangeName, ranges, sumTraces, type Trace } from '../usage/ring.ts';
 import type { Usage } from '../usage/usage.ts';
 import { overlapMs, type Period } from './calendar.ts';
-import type { Journal } from './journal.ts';
+import type { Journals } from './journals.ts';
 import { type Grid, gridUntil, type Mean, Means, meanOf } from './means.ts';
 import { NO_SERVER, type Placement } from './server-sums.ts';
 import { type MeansBySeries, readInstanceMeans, type Summary, SummaryReader } from './summary.ts';
@@ -47,8 +47,15 @@ export class ValueRecorder {
   readonly #periods = new Map<string, MeansBySeries>();
 
   /** @param write runs a write, and handles its error */
-  constructor(journal: Journal, usage: Usage, write: (append: () => void) => void) {
-    this.#files = new ValueFiles(journal);
+  constructor(
+    journals: Journals,
+    usage: Usage,
+    isYoung: (instance: string) => boolean,
+    write: (append: () => void) => void,
+  ) {
+    this.#files = new ValueFiles(journals, ([measure, id]) =>
+      isNamedAfterInstance(measure, id) ? isYoung(id) : usage.isYoung(measure, id),
+    );
     this.#usage = usage;
     this.#write = write;
   }
@@ -68,12 +75,19 @@ export class ValueRecorder {
   flush(): void {
     const period = this.#open;
     if (!period) return;
-    const means = graphedMeasures.flatMap((measure) =>
-      [...this.#usage.ids(measure)].map((id) => [[measure, id], this.#openMean([measure, id])] as const),
-    );
+    const means = this.#openMeans();
     this.#open = undefined;
-    for (const cache of [this.#cache, this.#summaries, this.#periods]) cache.clear();
+    this.invalidate();
     if (means.length > 0) this.#write(() => this.#files.append(period, means));
+  }
+
+  /** Hands the minutes that are not written yet to the next checkpoint. */
+  draft(): void {
+    if (this.#open) this.#files.append(this.#open, this.#openMeans(), 'draft');
+  }
+
+  invalidate(): void {
+    for (const cache of [this.#cache, this.#summaries, this.#periods]) cache.clear();
   }
 
   /** Includes the minutes that are not written yet. */
@@ -169,6 +183,12 @@ export class ValueRecorder {
       );
     }
     return this.#cache.get(key)?.[measures.indexOf(measure)];
+  }
+
+  #openMeans() {
+    return graphedMeasures.flatMap((measure) =>
+      [...this.#usage.ids(measure)].map((id) => [[measure, id], this.#openMean([measure, id])] as const),
+    );
   }
 
   #openMean([measure, id]: SeriesId): Mean | undefined {

@@ -1,9 +1,10 @@
 import { crc32 } from 'node:zlib';
-import type { Measure } from '../usage/measures.ts';
+import { canBeShortLived, isNamedAfterInstance, type Measure } from '../usage/measures.ts';
 import type { Period } from './calendar.ts';
-import type { Journal } from './journal.ts';
+import { tryAll } from './journal.ts';
+import type { Journals } from './journals.ts';
 import { type Grid, type Mean, Means, periodOf } from './means.ts';
-import { type Rows, Table } from './table.ts';
+import { type RowKind, type Rows, Table } from './table.ts';
 
 interface Cells {
   /** In base64, the upper three bytes of a Float32 for each column. They have four significant digits. */
@@ -96,45 +97,55 @@ function seriesOf(name: string): SeriesId {
   return [name.slice(0, space) as Measure, name.slice(space + 1)];
 }
 
+type Tier = 'lasting' | 'young';
+const tiers: readonly Tier[] = ['lasting', 'young'];
+
 /** The means of all values that have a graph. */
 export class ValueFiles {
-  readonly #journal: Journal;
-  readonly #tables = new Map<string, Table<Cells>>();
+  readonly #journals: Journals;
+  readonly #isYoung: (series: SeriesId) => boolean;
+  readonly #tables = { lasting: new Map<string, Table<Cells>>(), young: new Map<string, Table<Cells>>() };
 
-  constructor(journal: Journal) {
-    this.#journal = journal;
+  constructor(journals: Journals, isYoung: (series: SeriesId) => boolean = () => false) {
+    this.#journals = journals;
+    this.#isYoung = isYoung;
   }
 
   /** @param period within one day of UTC. @throws the first error, after it has tried all files */
-  append(period: Period, means: Iterable<readonly [SeriesId, Mean | undefined]>): void {
-    const errors: unknown[] = [];
-    for (const [file, fileMeans] of Map.groupBy(means, ([series]) => fileOfSeries(series)))
-      try {
-        this.#table(file).append(period, new Map(fileMeans.map(([series, mean]) => [nameOf(series), mean])), encode);
-      } catch (error) {
-        errors.push(error);
-      }
-    if (errors.length > 0) throw errors[0];
+  append(period: Period, means: Iterable<readonly [SeriesId, Mean | undefined]>, kind: RowKind = 'final'): void {
+    const rows = new Map<Table<Cells>, Map<string, Mean>>();
+    for (const [series, mean] of means) {
+      if (!mean) continue;
+      const tier = canBeShortLived(series[0]) && this.#isYoung(series) ? 'young' : 'lasting';
+      rows.getOrInsertComputed(this.#table(tier, fileOfSeries(series)), () => new Map()).set(nameOf(series), mean);
+    }
+    tryAll(rows, ([table, columns]) => table.append(period, columns, encode, kind));
   }
 
   /** The result has the order of `wanted`. A series without a value in the grid is undefined. */
   read(wanted: readonly SeriesId[], grid: Grid): readonly (Means | undefined)[] {
     const found = new Map<string, Means | undefined>(wanted.map((series) => [nameOf(series), undefined]));
-    for (const file of new Set(wanted.map(fileOfSeries)))
-      for (const group of this.#table(file).read(periodOf(grid))) addRows(found, group, grid);
+    for (const table of new Set(wanted.flatMap((series) => this.#tablesOf(series))))
+      for (const group of table.read(periodOf(grid))) addRows(found, group, grid);
     return wanted.map((series) => found.get(nameOf(series)));
   }
 
   /** All series except disk usage (`measuresOfSpace`). */
   *scan(period: Period): Generator<Block> {
-    for (let index = 0; index < FILES; index++)
-      for (const group of this.#table(fileAt(index)).read(period))
-        yield { file: index, series: group.names.map(seriesOf), rows: decodeRows(group) };
+    for (const [index, tier] of tiers.entries())
+      for (let file = 0; file < FILES; file++)
+        for (const group of this.#table(tier, fileAt(file)).read(period))
+          yield { file: index * FILES + file, series: group.names.map(seriesOf), rows: decodeRows(group) };
   }
 
-  #table(file: string): Table<Cells> {
-    const table = this.#tables.get(file) ?? new Table<Cells>(this.#journal, file);
-    this.#tables.set(file, table);
-    return table;
+  #tablesOf([measure, id]: SeriesId): readonly Table<Cells>[] {
+    if (!canBeShortLived(measure)) return [this.#table('lasting', fileOfSeries([measure, id]))];
+    const ids = isNamedAfterInstance(measure, id) ? [...this.#journals.renames.aliasesOf(id)] : [id];
+    return tiers.flatMap((tier) => ids.map((alias) => this.#table(tier, fileOfSeries([measure, alias]))));
+  }
+
+  #table(tier: Tier, file: string): Table<Cells> {
+    const create = () => new Table<Cells>(this.#journals[tier], file, this.#journals.renames);
+    return this.#tables[tier].getOrInsertComputed(file, create);
   }
 }

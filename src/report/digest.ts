@@ -77,7 +77,7 @@ export function digestOf(report: Report): Digest {
 /** A target that is never read must not prevent the report. */
 const MAX_WAIT_MS = 10 * MINUTE_MS;
 
-/** Undefined while the first reads are running, and for a week before the first one of the archive. */
+/** Undefined while the first reads are running, and for a week before the first one of the archive. @throws if it would be incomplete */
 export function weeklyDigest(records: Records, week: Week): Digest | undefined {
   const { archive, latest } = records;
   const firstMs = archive.fromMs;
@@ -86,6 +86,7 @@ export function weeklyDigest(records: Records, week: Week): Digest | undefined {
   );
   if (!latest || isReading || firstMs === undefined || firstMs >= week.toMs) return undefined;
   const report = reportOf(records, latest, week);
+  if (archive.hasFailedReads) throw new Error('a part of the archive cannot be read');
   // The weeks of the archive are those of UTC, so its first one can overlap this one by some hours.
   return report.monitoredMs > 0 || firstMs < week.toMs - DAY_MS ? digestOf(report) : undefined;
 }

@@ -98,6 +98,14 @@ export const graphedMeasures = Object.keys(graphed) as readonly Measure[];
 
 export const isOfInstance = (measure: Measure): boolean => measure.startsWith('instance');
 
+/** Whether `id` is the name of an instance, as for its root disk. @param kind a measure, or the kind of an uptime */
+export const isNamedAfterInstance = (kind: string, id: string): boolean =>
+  kind.startsWith('instance') || (kind === 'volumeUsed' && id.indexOf('/') === id.lastIndexOf('/'));
+
+/** A job can bring its own instances, volumes and networks. */
+const shortLived = new Set(graphedMeasures.filter((measure) => /^(instance|volume|network)/.test(measure)));
+export const canBeShortLived = (measure: Measure): boolean => shortLived.has(measure);
+
 /** Servers have no such values of their own, so their graphs add up those of the instances. */
 export const summedMeasures: readonly Measure[] = ['instanceRead', 'instanceWrite', 'instanceReceive', 'instanceSend'];
 

@@ -30,6 +30,7 @@ export class Series {
   round = 0;
   /** Time of the last reading. */
   atMs = 0;
+  readonly createdAtMs: number;
   #intervalMs = 0;
   #ring: Ring | undefined;
   /** A rate is the increase since `#older`. `#newer` takes its place when it is old enough. */
@@ -37,7 +38,8 @@ export class Series {
   #newer: CounterReading | undefined;
   #lastTotal = 0;
 
-  constructor(hasGraph: boolean) {
+  constructor(hasGraph: boolean, createdAtMs = 0) {
+    this.createdAtMs = createdAtMs;
     this.#ring = hasGraph ? new Ring() : undefined;
   }
 

@@ -3,7 +3,7 @@ import type { Snapshot } from '../engine/snapshot.ts';
 import type { TargetView } from '../engine/target.ts';
 import { DAY_MS, HOUR_MS } from '../engine/units.ts';
 import { instanceName, knownInstances } from '../model/instances/index-of-instances.ts';
-import { hasGraph, isOfInstance, type Measure } from './measures.ts';
+import { hasGraph, isNamedAfterInstance, type Measure } from './measures.ts';
 import { recordHostMemories } from './read-host.ts';
 import { recordVolumes } from './read-lxd.ts';
 import { readers } from './readers.ts';
@@ -21,6 +21,8 @@ interface Round {
 }
 
 const PRUNE_INTERVAL_MS = 600_000;
+/** All targets have been read within this time after the start. */
+const STARTUP_MS = 600_000;
 const TOTALS = 'totals';
 
 /** The current values that the pages show, and their last hour and day. */
@@ -90,6 +92,18 @@ export class Usage {
     return this.#series.get(measure)?.has(id) === true;
   }
 
+  /** Whether the series has appeared after the start, and has been reported for less than a day. */
+  isYoung(measure: Measure, id: string): boolean {
+    const { atMs = 0, createdAtMs = 0 } = this.#series.get(measure)?.get(id) ?? {};
+    return createdAtMs > (this.startedAtMs ?? atMs) + STARTUP_MS && atMs - createdAtMs < DAY_MS;
+  }
+
+  /** @param newNames of instances, by their old ones */
+  rename(newNames: ReadonlyMap<string, string>): void {
+    for (const [measure, byId] of this.#series)
+      if (newNames.keys().some((name) => isNamedAfterInstance(measure, name))) renameKeys(byId, newNames);
+  }
+
   ids(measure: Measure): Iterable<string> {
     return this.#series.get(measure)?.keys() ?? [];
   }
@@ -117,7 +131,7 @@ export class Usage {
     const round: Round = { number: ++this.#roundCount, takenAt: snapshot?.takenAt, series: [] };
     this.#rounds.set(key, round);
     const open = (measure: Measure, id: string): Series => {
-      const series = this.#series.get(measure)?.get(id) ?? this.#create(measure, id);
+      const series = this.#series.get(measure)?.get(id) ?? this.#create(measure, id, atMs);
       series.round = round.number;
       round.series.push(series);
       return series;
@@ -132,8 +146,8 @@ export class Usage {
     };
   }
 
-  #create(measure: Measure, id: string): Series {
-    const series = new Series(hasGraph(measure));
+  #create(measure: Measure, id: string, atMs: number): Series {
+    const series = new Series(hasGraph(measure), atMs);
     const byId = this.#series.getOrInsertComputed(measure, () => new Map<string, Series>());
     // A substring would keep the whole metrics text in memory.
     byId.set(Buffer.from(id).toString(), series);
@@ -147,12 +161,19 @@ export class Usage {
     const names = instances && new Set(instances.map(instanceName));
     for (const [measure, byId] of this.#series)
       for (const [id, { atMs, current }] of byId) {
-        const isDeleted = isOfInstance(measure) && names?.has(id) === false;
+        const isDeleted = isNamedAfterInstance(measure, id) && names?.has(id) === false;
         // The archive takes the values at the end of their hour.
         const isArchived = Math.floor(atMs / HOUR_MS) !== Math.floor(nowMs / HOUR_MS);
         if (Number.isNaN(current) && ((isDeleted && isArchived) || nowMs - atMs > DAY_MS)) byId.delete(id);
       }
   }
+}
+
+/** Moves all values at once, so two keys can swap. An earlier value of a new key is dropped. */
+export function renameKeys<T>(map: Map<string, T>, newKeys: ReadonlyMap<string, string>): void {
+  const moved = [...newKeys].map(([from, to]) => ({ to, value: map.get(from) }));
+  for (const key of [...newKeys.keys(), ...newKeys.values()]) map.delete(key);
+  for (const { to, value } of moved) if (value !== undefined) map.set(to, value);
 }
 
 /** Interrupts the series of a round that no later round has provided. */

@@ -175,7 +175,7 @@ export class Evaluator {
       const stored = storeState(state);
       if (stored) this.#stores.verdictFile.update(state_file, stored);
     }
-    const events = this.#stores.events.update(factsView(views), findingsOf(verdict), input.nowMs);
+    const events = this.#stores.events.update(factsView(views), findingsOf(verdict), input.nowMs, this.records.isYoung);
     this.records.add({ ...result, events }, state_file, previousFindings);
     if (this.#stores.isWriter) this.#listForCommands(result);
   }

@@ -7,16 +7,18 @@ import { causesFirst, type DatedFinding } from '../checks/framework/finding.ts';
 import { describeError } from '../engine/errors.ts';
 import type { TargetView } from '../engine/target.ts';
 import type { SystemEvent } from '../model/events/event.ts';
+import { knownInstances } from '../model/instances/index-of-instances.ts';
 import type { Measure } from '../usage/measures.ts';
 import type { RangeName, Trace } from '../usage/ring.ts';
 import { Usage } from '../usage/usage.ts';
+import { followEventRenames } from './events/renames.ts';
 import { Archive } from './history/archive.ts';
 import { addDowntime } from './history/downtime.ts';
 import { type Past, VerdictHistory } from './history/history.ts';
 import { HistoryFile } from './history/history-file.ts';
 import { mergeEntries } from './history/incident-archive.ts';
-import { Intervals } from './history/intervals.ts';
-import { hasLastedIn, type LogEntry } from './history/log-entry.ts';
+import { Intervals, withNewNames } from './history/intervals.ts';
+import { followRenames, hasLastedIn, type LogEntry } from './history/log-entry.ts';
 import { type LastKnown, shiftLastKnown, updateLastKnown } from './incidents/states/last-known.ts';
 import { listUnmeasuredPools } from './incidents/states/readings.ts';
 import type { States } from './incidents/states/states.ts';
@@ -98,6 +100,7 @@ export class Records {
     const isWriter = this.#role === 'writer';
     if (stateFile !== this.#stateFile) this.#moveTo(stateFile);
     this.#readHistory(previous);
+    const newNames = isWriter ? this.archive.beginResult(knownInstances(input.facts), nowMs) : undefined;
     this.#attempt('usage', () => {
       if (isWriter) this.archive.values.advance(nowMs, this.#intervals.isContinuous(nowMs));
       this.usage.record(views, nowMs);
@@ -106,14 +109,18 @@ export class Records {
       this.#attempt('uptime', () => this.#intervals.restore(this.archive.uptime.read(lastDays(2, nowMs))));
     const latest = this.#setLatest(result);
     this.lastKnown = updateLastKnown(this.lastKnown, input, () => this.#lastReadMs(latest));
-    const held = this.#intervals.observations;
+    const held = withNewNames(this.#intervals.observations, newNames);
     const interval = this.#intervals.next(verdict.availability, nowMs);
-    if (this.#role !== 'follower') this.history.add(verdict, interval);
+    if (this.#role !== 'follower') this.history.add(verdict, interval, this.isYoung);
     if (!isWriter) return;
     this.archive.uptime.add(interval, held);
     this.archive.incidents.add(this.history.ended);
+    this.archive.endResult(nowMs);
     this.#file.update(stateFile, this.history.toPast(nowMs));
   }
+
+  /** Whether an instance is in its first day. */
+  readonly isYoung = (name: string): boolean => this.archive.isYoung(name);
 
   /** Undefined if the value has not been reported recently. */
   trace(measure: Measure, id: string, range: RangeName, nowMs: number): Trace | undefined {
@@ -122,10 +129,11 @@ export class Records {
 
   /** The incidents that have lasted within a period, the newest first. */
   entries(period: Period, isWanted: (entry: LogEntry) => boolean = () => true): readonly LogEntry[] {
-    return mergeEntries(
-      this.history.entries,
-      this.archive.incidents.read(period),
-      (entry) => hasLastedIn(entry, period) && isWanted(entry),
+    return mergeEntries(this.history.entries, this.archive.incidents.read(period), (entries) =>
+      entries
+        .filter((entry) => hasLastedIn(entry, period))
+        .map((entry) => followRenames(entry, this.archive.renames))
+        .filter(isWanted),
     );
   }
 
@@ -186,7 +194,8 @@ export class Records {
     const readAtMs = input.nowMs - 1000 * (ages.sort((a, b) => a - b)[ages.length >> 1] ?? 0);
     const findings = findingsOf(verdict).toSorted(causesFirst);
     verdict.states.addUnread(listUnmeasuredPools(input.facts, this.usage));
-    this.latest = { ...result, readAtMs, findings, states: verdict.states };
+    const events = followEventRenames(result.events ?? [], input.facts, this.archive.renames);
+    this.latest = { ...result, events, readAtMs, findings, states: verdict.states };
     return this.latest;
   }
 

@@ -2,8 +2,9 @@ import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import { archiveLimits, Journal, KEPT_MS } from '../../src/archive/journal.ts';
+import { Journals } from '../../src/archive/journals.ts';
 import { type SeriesId, ValueFiles } from '../../src/archive/values.ts';
+import { archiveLimits, KEPT_MS } from '../../src/archive/week-folders.ts';
 import { DAY_MS, HOUR_MS } from '../../src/engine/units.ts';
 import { seed } from '../support/seed.ts';
 import { temporaryFile } from '../support/temporary.ts';
@@ -13,12 +14,14 @@ const WEEK_MS = 7 * DAY_MS;
 
 function open(limits: Partial<typeof archiveLimits> = {}) {
   const [stateFile, warn] = [temporaryFile('state'), vi.fn()];
-  const journal = new Journal(stateFile, warn, { ...archiveLimits, ...limits });
+  const journals = new Journals(stateFile, warn, { ...archiveLimits, ...limits });
+  const journal = journals.lasting;
   const add = (n: number, atMs = MONDAY, text = 'ü]\n["') => journal.append('a', atMs, () => [{ n, text }]);
   const numbers = (atMs = MONDAY) => journal.read<{ n: number }>('a', atMs).map(({ n }) => n);
   return {
     add,
     journal,
+    journals,
     numbers,
     warn,
     folder: `${stateFile}.archive`,
@@ -98,7 +101,7 @@ test('values return with four digits and in their own series, while series come 
   const hour = fc.array(fc.option(value, { nil: undefined, freq: 8 }), { minLength: 12, maxLength: 12 });
   await fc.assert(
     fc.property(fc.array(hour, { minLength: 1, maxLength: 8 }), (hours) => {
-      const files = new ValueFiles(open().journal);
+      const files = new ValueFiles(open().journals);
       const ids = Array.from({ length: 12 }, (_, index): SeriesId => ['volumeUsed', `p/"${index}`]);
       const grid = { fromMs: MONDAY - 2 * HOUR_MS, stepMs: HOUR_MS, steps: hours.length };
       for (const [step, values] of hours.entries()) {

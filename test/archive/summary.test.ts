@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Journal } from '../../src/archive/journal.ts';
+import { Journals } from '../../src/archive/journals.ts';
 import { gridUntil, type Mean } from '../../src/archive/means.ts';
 import { SummaryReader } from '../../src/archive/summary.ts';
 import { type SeriesId, ValueFiles } from '../../src/archive/values.ts';
@@ -13,7 +13,7 @@ const series = ids.map((id): SeriesId => ['instanceWrite', id]);
 const placement = new Map(ids.map((id) => [id, { member: 'a' }]));
 
 function write(hours: readonly number[], meanAt: (hour: number, index: number) => Mean | undefined): ValueFiles {
-  const files = new ValueFiles(new Journal(temporaryFile('state.json'), () => undefined));
+  const files = new ValueFiles(new Journals(temporaryFile('state.json'), () => undefined));
   for (const hour of hours) {
     const fromMs = START + hour * HOUR_MS;
     files.append(

@@ -1,5 +1,5 @@
 import { daysOf, lastDays, overlapMs, type Period } from '../../archive/calendar.ts';
-import { Journal } from '../../archive/journal.ts';
+import { Journals } from '../../archive/journals.ts';
 import { gridUntil, type Mean } from '../../archive/means.ts';
 import { keyOfSubject, MONITORING, noTimes, UptimeFile } from '../../archive/uptime.ts';
 import { UPTIME_DAYS } from '../../archive/uptime-recorder.ts';
@@ -26,7 +26,7 @@ export function simulatePast(state: RackState, { history, usage }: Records, fact
   const [incidents, served] = [listPastIncidents(state), listServed(facts)];
   const pastOf = simulateValues(nowMs, simulatePeak(facts, nowMs));
   const entries = incidents.map((incident) => toEntry(incident, served));
-  const journal = new Journal(stateFile, () => undefined);
+  const journals = new Journals(stateFile, () => undefined);
   const series = graphedMeasures.flatMap((measure) =>
     [...usage.ids(measure)].map((id) => ({
       measure,
@@ -34,7 +34,7 @@ export function simulatePast(state: RackState, { history, usage }: Records, fact
       valueIn: pastOf(measure, id, usage.now(measure, id) ?? Number.NaN),
     })),
   );
-  const files = new ValueFiles(journal);
+  const files = new ValueFiles(journals);
   for (const row of listRows(nowMs, series.length)) {
     const within = incidents.filter((incident) => overlapMs(incident, row) > 0);
     files.append(
@@ -51,7 +51,7 @@ export function simulatePast(state: RackState, { history, usage }: Records, fact
       ]),
     );
   }
-  writeUptime(new UptimeFile(journal), served, entries, nowMs);
+  writeUptime(new UptimeFile(journals), served, entries, nowMs);
   const day = { fromMs: nowMs - DAY_MS, toMs: nowMs };
   usage.restore((measure, id, current) => {
     const valueIn = pastOf(measure, id, current);

@@ -32,4 +32,6 @@ export interface SystemEvent extends Omit<Message, 'failedStart'> {
   readonly count: number;
   /** Whether a fault or a maintenance has explained the last repetition. */
   readonly isExplained: boolean;
+  /** For an instance: whether it has not yet lasted for a day. Absent until `limitEvents` has seen the event. */
+  readonly isYoung?: boolean | undefined;
 }

@@ -41,8 +41,22 @@ export function mergeMessages(known: readonly SystemEvent[], messages: readonly 
     events.set(key, { ...fields, ...times, count, isExplained: false });
     added.push(last);
   }
-  const ofThings = newest([...events.values()].filter(isRecent), MAX_EVENTS_OF_THING, ({ thing }) => thing.id);
-  return { events: newest(ofThings, MAX_EVENTS, ({ source }) => source), added };
+  return { events: newest([...events.values()].filter(isRecent), MAX_EVENTS_OF_THING, ({ thing }) => thing.id), added };
+}
+
+/**
+ * Young instances have their own limit, so that jobs cannot push out the events of anything that lasts.
+ * @returns `events` itself if nothing has changed
+ */
+export function limitEvents(events: readonly SystemEvent[], isYoung: (instance: string) => boolean) {
+  const marked = events.map((event) => {
+    if (event.thing.kind !== 'instance' || event.isYoung === false) return event;
+    const isStillYoung = isYoung(event.name);
+    return isStillYoung === event.isYoung ? event : { ...event, isYoung: isStillYoung };
+  });
+  const kept = newest(marked, MAX_EVENTS, (event) => `${event.source} ${event.isYoung === true}`);
+  const known = new Set(events);
+  return kept.length === events.length && kept.every((event) => known.has(event)) ? events : kept;
 }
 
 /** The newest events of each group and level, the newest first. */

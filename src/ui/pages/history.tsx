@@ -1,5 +1,5 @@
-import { KEPT_MS } from '../../archive/journal.ts';
 import type { Subject } from '../../archive/uptime.ts';
+import { KEPT_MS } from '../../archive/week-folders.ts';
 import { capitalized } from '../../checks/framework/finding.ts';
 import { knownList } from '../../model/known-list.ts';
 import { inWordsOf } from '../../report/words.ts';

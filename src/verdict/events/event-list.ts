@@ -6,7 +6,7 @@ import type { SystemEvent } from '../../model/events/event.ts';
 import { trackFailedStarts, withFailedStarts } from '../../model/events/failed-starts.ts';
 import { gatewayMessages } from '../../model/events/gateways.ts';
 import type { InstanceRecord } from '../../model/events/instance-records.ts';
-import { MAX_EVENT_AGE_MS, mergeMessages } from '../../model/events/merge.ts';
+import { limitEvents, MAX_EVENT_AGE_MS, mergeMessages } from '../../model/events/merge.ts';
 import { listMessages } from '../../model/events/messages.ts';
 import { type Stop, trackStops, withStops } from '../../model/events/stops.ts';
 import { currentList, knownList } from '../../model/known-list.ts';
@@ -82,10 +82,15 @@ export class EventList {
     return this.#preview(facts, nowMs).facts;
   }
 
-  /** @returns the newest event first */
-  update(facts: FactsView, findings: readonly DatedFinding[], nowMs: number): readonly SystemEvent[] {
+  /** @param isYoung whether an instance is in its first day. @returns the newest event first */
+  update(
+    facts: FactsView,
+    findings: readonly DatedFinding[],
+    nowMs: number,
+    isYoung: (name: string) => boolean,
+  ): readonly SystemEvent[] {
     const { state } = this.#preview(facts, nowMs);
-    const events = markExplained(state.events, findings);
+    const events = markExplained(limitEvents(state.events, isYoung), findings);
     this.#state = { ...state, events };
     if (this.#files && this.#user.isWriter) this.#save(this.#files);
     return events;

@@ -36,6 +36,7 @@ const eventSchema = z.object({
   part: z.enum(clusterParts),
   text: z.string(),
   isExplained: z.boolean(),
+  isYoung: z.boolean().optional(),
 });
 
 const recordSchema = z.object({ instance: z.string(), uuid: z.string().optional(), atMs: time, noticedAtMs: time });

@@ -33,6 +33,7 @@ const entrySchema = z.object({
   toMs: time.optional(),
   outages: z.array(z.object({ fromMs: time, toMs: time })).optional(),
   affected: z.array(affectedSchema).optional(),
+  isYoung: z.literal(true).optional(),
   causeKeys: z.array(z.string()).optional(),
 });
 const flag = z.literal(true).optional();

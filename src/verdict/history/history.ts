@@ -62,7 +62,8 @@ export class VerdictHistory {
     return this.#log.ended;
   }
 
-  add(verdict: Verdict, interval: Interval): void {
+  /** @param isYoung whether an instance is in its first day */
+  add(verdict: Verdict, interval: Interval, isYoung: (name: string) => boolean = () => false): void {
     const nowMs = interval.toMs;
     if (this.#gapFromMs !== undefined && nowMs - this.#gapFromMs > MIN_GAP_MS)
       for (const scope of this.#spans.keys()) this.#addState(scope, { state: 'unknown' }, this.#gapFromMs);
@@ -70,7 +71,7 @@ export class VerdictHistory {
     const isReading = hasUnreadTargets(findingsOf(verdict));
     const confirmed = verdict.allIncidents.filter(({ cause, state }) => !cause.isUnconfirmed || state === 'broken');
     // An incident that is gone after a restart was last seen before it.
-    this.#log.update(confirmed, interval, isReading ? undefined : (this.#restoredAtMs ?? nowMs));
+    this.#log.update(confirmed, interval, isReading ? undefined : (this.#restoredAtMs ?? nowMs), isYoung);
     if (!isReading) this.#restoredAtMs = undefined;
     const accepted = listAcceptedScopes(verdict);
     this.#addState('cluster', verdict, nowMs, accepted.has('cluster'));

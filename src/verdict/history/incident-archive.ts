@@ -1,5 +1,7 @@
 import type { Period } from '../../archive/calendar.ts';
-import { type Journal, startOfWeek } from '../../archive/journal.ts';
+import { type Journal, tryAll } from '../../archive/journal.ts';
+import type { Journals } from '../../archive/journals.ts';
+import { startOfWeek } from '../../archive/week-folders.ts';
 import { DAY_MS } from '../../engine/units.ts';
 import { timing } from '../../model/timing.ts';
 import { hasLastedIn, type LogEntry } from './log-entry.ts';
@@ -12,14 +14,14 @@ const versionOf = (entry: LogEntry): string => `${keyOf(entry)} ${entry.toMs}`;
 
 /** Keeps each incident that has ended in all weeks in which it lasted. */
 export class IncidentArchive {
-  readonly #journal: Journal;
+  readonly #journals: Journals;
   #written: readonly LogEntry[] = [];
 
   readonly #write: (append: () => void) => void;
 
   /** @param write runs a write, and handles its error */
-  constructor(journal: Journal, write: (append: () => void) => void) {
-    this.#journal = journal;
+  constructor(journals: Journals, write: (append: () => void) => void) {
+    this.#journals = journals;
     this.#write = write;
   }
 
@@ -31,20 +33,27 @@ export class IncidentArchive {
   #append(ended: readonly LogEntry[]): void {
     const known = new Set(this.#written.map(versionOf));
     const added = ended.filter((entry) => !known.has(versionOf(entry)));
-    // An incident that spans a wrong date must not add all those weeks, which would displace the real ones.
-    for (const weekMs of new Set([...this.#journal.weeks(), ...added.map(({ toMs = 0 }) => startOfWeek(toMs))])) {
-      const within = added.filter((entry) => hasLastedIn(entry, { fromMs: weekMs, toMs: weekMs + 7 * DAY_MS }));
-      if (within.length === 0) continue;
-      const stored = new Set(this.#journal.read<LogEntry>(FILE, weekMs).map(versionOf));
-      const missing = within.filter((entry) => !stored.has(versionOf(entry)));
-      if (missing.length > 0) this.#journal.append(FILE, weekMs, () => missing);
-    }
+    const { lasting, young } = this.#journals;
+    const byJournal = Map.groupBy(added, ({ isYoung }) => (isYoung ? young : lasting));
+    tryAll(byJournal, ([journal, entries]) => appendMissing(journal, entries));
     this.#written = ended;
   }
 
-  /** The newest week first. */
+  /** The newest week first. Those of young instances come last, so they only fill the rest of a list. */
   *read(period: Period): Generator<readonly LogEntry[]> {
-    for (const weekMs of this.#journal.weeks(period).toReversed()) yield this.#journal.read<LogEntry>(FILE, weekMs);
+    for (const journal of this.#journals.all)
+      for (const weekMs of journal.weeks(period).toReversed()) yield journal.read<LogEntry>(FILE, weekMs);
+  }
+}
+
+function appendMissing(journal: Journal, entries: readonly LogEntry[]): void {
+  // An incident that spans a wrong date must not add all those weeks, which would displace the real ones.
+  for (const weekMs of new Set([...journal.weeks(), ...entries.map(({ toMs = 0 }) => startOfWeek(toMs))])) {
+    const within = entries.filter((entry) => hasLastedIn(entry, { fromMs: weekMs, toMs: weekMs + 7 * DAY_MS }));
+    if (within.length === 0) continue;
+    const stored = new Set(journal.read<LogEntry>(FILE, weekMs).map(versionOf));
+    const missing = within.filter((entry) => !stored.has(versionOf(entry)));
+    if (missing.length > 0) journal.append(FILE, weekMs, () => missing);
   }
 }
 
@@ -75,12 +84,12 @@ function withoutCopies(entries: Iterable<LogEntry>): LogEntry[] {
 export function mergeEntries(
   recent: readonly LogEntry[],
   weeks: Iterable<readonly LogEntry[]>,
-  isWanted: (entry: LogEntry) => boolean,
+  select: (entries: readonly LogEntry[]) => readonly LogEntry[],
 ): readonly LogEntry[] {
-  const found = new Map(recent.filter(isWanted).map((entry) => [keyOf(entry), entry]));
+  const found = new Map(select(recent).map((entry) => [keyOf(entry), entry]));
   for (const entries of weeks) {
     // With the same end, the archive wins: it has all names.
-    for (const entry of entries.filter(isWanted))
+    for (const entry of select(entries))
       if (endOf(entry) >= endOf(found.get(keyOf(entry)) ?? entry)) found.set(keyOf(entry), entry);
     if (found.size >= MAX_LISTED) break;
   }

@@ -41,9 +41,9 @@ export class IncidentLog {
 
   /** The newest first. */
   get entries(): readonly LogEntry[] {
-    return [...this.#open.map(({ entry }) => entry), ...this.#ended]
-      .sort((a, b) => b.fromMs - a.fromMs)
-      .slice(0, MAX_ENTRIES);
+    // The archive has those that have ended.
+    const open = this.#open.map(({ entry }) => entry).sort(youngLast);
+    return [...open, ...this.#ended].slice(0, MAX_ENTRIES).sort((a, b) => b.fromMs - a.fromMs);
   }
 
   /** The same array until an entry ends or continues. */
@@ -68,7 +68,12 @@ export class IncidentLog {
   }
 
   /** @param endMs the end of the incidents that are gone. Undefined while unread targets may still report them. */
-  update(incidents: readonly Incident[], interval: Interval, endMs: number | undefined): void {
+  update(
+    incidents: readonly Incident[],
+    interval: Interval,
+    endMs: number | undefined,
+    isYoung: (name: string) => boolean,
+  ): void {
     const servers = incidents
       .flatMap(({ cause, key }) => (isAbsence(cause) ? key : []))
       .sort()
@@ -76,7 +81,13 @@ export class IncidentLog {
     if (servers !== this.#absences.servers) this.#absences = { servers, changedAtMs: interval.toMs };
     const assigned = this.#assign(incidents.filter(({ cause }) => !cause.awaitsFirstRead));
     const effectOf = new Map(incidents.flatMap((incident) => incident.findings.map(({ key }) => [key, incident])));
-    for (const [open, ofEntry] of assigned) continueEntry(open, ofEntry, interval);
+    const isOfYoung = ({ subject }: DatedFinding) =>
+      subject.kind === 'instance' && isYoung(subject.keys.slice(0, 2).join('/'));
+    for (const [open, ofEntry] of assigned) {
+      const staysYoung = open.entry.isYoung && ofEntry.every(({ findings }) => findings.every(isOfYoung));
+      continueEntry(open, ofEntry, interval);
+      open.entry = { ...open.entry, isYoung: staysYoung || undefined };
+    }
     this.#open = this.#open.filter((open) => {
       if (assigned.has(open)) return true;
       addInterval(open, interval, [], false);
@@ -131,7 +142,8 @@ export class IncidentLog {
       entry.check === check && entry.thing === thing && entry.fromMs === sinceMs;
     const { toMs: _, ...earlier } = this.#ended.find(isEarlierPart) ?? { toMs: undefined };
     this.#ended = this.#ended.filter((entry) => !isEarlierPart(entry));
-    const open = { entry: { ...summarize([incident]), fromMs: sinceMs, ...earlier }, keys: new Set<string>() };
+    const entry: LogEntry = { ...summarize([incident]), fromMs: sinceMs, isYoung: true, ...earlier };
+    const open = { entry, keys: new Set<string>() };
     this.#open.push(open);
     return open;
   }
@@ -146,6 +158,8 @@ export class IncidentLog {
     });
   }
 }
+
+const youngLast = (a: LogEntry, b: LogEntry): number => Number(a.isYoung ?? false) - Number(b.isYoung ?? false);
 
 const isSameEvent = (fromMs: number, { cause }: Incident): boolean =>
   Math.abs(cause.sinceMs - fromMs) <= timing.finding.sameEvent;

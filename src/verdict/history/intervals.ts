@@ -14,6 +14,15 @@ export interface Interval extends Period {
   readonly observations: readonly Observed[];
 }
 
+/** @param newNames of instances, by their old ones */
+export function withNewNames(all: readonly Observed[], newNames?: ReadonlyMap<string, string>): readonly Observed[] {
+  if (!newNames?.size) return all;
+  const taken = new Set(newNames.values());
+  return all
+    .filter(({ kind, name }) => kind !== 'instance' || newNames.has(name) || !taken.has(name))
+    .map((item) => (item.kind === 'instance' ? { ...item, name: newNames.get(item.name) ?? item.name } : item));
+}
+
 /** Turns the availability at each result into intervals. */
 export class Intervals {
   /** Those of the last result. */

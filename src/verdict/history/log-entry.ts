@@ -1,4 +1,5 @@
 import { type Period, unite } from '../../archive/calendar.ts';
+import type { Renames } from '../../archive/renames.ts';
 import type { VerdictState } from '../../checks/framework/finding.ts';
 import { timing } from '../../model/timing.ts';
 import type { Affected } from './affected.ts';
@@ -21,12 +22,22 @@ export interface LogEntry {
   /** When clients had lost something. Earlier releases did not record it; see `outagesOf`. */
   readonly outages?: readonly Period[] | undefined;
   readonly affected?: readonly Affected[] | undefined;
+  /** It has only concerned instances in their first day. Such entries have their own limits. */
+  readonly isYoung?: true | undefined;
   /** While it lasts: the keys of its causes, by which a restarted process recognises it. */
   readonly causeKeys?: readonly string[] | undefined;
 }
 
 export const outagesOf = ({ fromMs, outages, state, toMs }: Omit<LogEntry, 'size'>, nowMs: number): readonly Period[] =>
   outages ?? (state === 'broken' ? [{ fromMs, toMs: toMs ?? nowMs }] : []);
+
+/** With the present names of the instances that it has affected. */
+export function followRenames(entry: LogEntry, renames: Renames): LogEntry {
+  if (!entry.affected?.some(({ fromMs }) => fromMs < renames.latestMs)) return entry;
+  const follow = (loss: Affected): Affected =>
+    loss.kind === 'instance' ? { ...loss, names: loss.names.map((name) => renames.follow(name, loss.fromMs)) } : loss;
+  return { ...entry, affected: entry.affected.map(follow) };
+}
 
 /** After a step of the clock, an outage can be older than the start of its entry. */
 export const hasLastedIn = (entry: LogEntry, period: Period): boolean =>

@@ -1,7 +1,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Journal } from '../../../src/archive/journal.ts';
+import { Journals } from '../../../src/archive/journals.ts';
 import { noTimes, UptimeFile } from '../../../src/archive/uptime.ts';
 import { renderReport } from '../../../src/cli/report.ts';
 import { reportAnnotations } from '../../../src/cli/weekly/alert.ts';
@@ -40,6 +40,7 @@ function expectOneFigure(serving: Serving): void {
 }
 
 function unwritableArchive(serving: Serving): void {
+  rmSync(`${serving.stateFile}.archive`, { recursive: true, force: true });
   writeFileSync(`${serving.stateFile}.archive`, '');
   serving.pass(10, down).pass(20);
 }
@@ -159,10 +160,10 @@ test('a small step back of the clock loses no time', () => {
 
 test('what 0.5.0 has stored as unknown keeps its figure, with the time without data beside it', () => {
   const serving = new Serving('UTC', '2026-12-21T01:00');
-  const journal = new Journal(serving.stateFile, () => undefined);
+  const journals = new Journals(serving.stateFile, () => undefined);
   const period = { fromMs: serving.nowMs - 15 * MINUTE_MS, toMs: serving.nowMs };
   const monitored = { ...noTimes(), up: 15 * MINUTE_MS };
-  new UptimeFile(journal).append(
+  new UptimeFile(journals).append(
     period,
     new Map([
       ['instance p/web', noTimes()],
@@ -173,7 +174,7 @@ test('what 0.5.0 has stored as unknown keeps its figure, with the time without d
     { kind: 'instance', names: ['p/web'], condition: 'unknown', ...period, durationMs: 15 * MINUTE_MS },
   ];
   const entry = { check: 'MemberOffline', thing: 'server.a', cause: 'a is offline', state: 'broken', ...period };
-  journal.append('incidents', period.fromMs, () => [{ ...entry, outages: [period], affected }]);
+  journals.lasting.append('incidents', period.fromMs, () => [{ ...entry, outages: [period], affected }]);
   expect(serving.pass(5).minutesOf('p/web')).toEqual({ up: 5 });
   expect(serving.report().uptime.find(({ name }) => name === 'p/web')?.noDataMs).toBe(15 * MINUTE_MS);
 });

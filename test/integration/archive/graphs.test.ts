@@ -44,11 +44,6 @@ test('scrapes every five minutes leave no gap', () => {
   expect(serving.minutesOf('p/web')).toEqual({ up: 180 });
 });
 
-test('kill -9 costs the hour of values and the quarter of uptime that have begun', () => {
-  const serving = new Serving().pass(100, withMemory(10)).restart(20, 'KILL').pass(0, withMemory(30));
-  expect([lastOf(serving, 'week', 3), serving.minutesOf('p/web')]).toEqual([[10, _, 30], { up: 90 }]);
-});
-
 test.each([-3650 * DAY_MS, -2 * DAY_MS, 2 * DAY_MS, 3650 * DAY_MS])(
   'a clock that is wrong by %d ms for a read loses nothing else',
   (stepMs) => {

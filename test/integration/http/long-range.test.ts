@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { disk } from '../../../src/archive/disk.ts';
-import { Journal } from '../../../src/archive/journal.ts';
+import { Journals } from '../../../src/archive/journals.ts';
 import { ValueFiles } from '../../../src/archive/values.ts';
 import { DAY_MS, HOUR_MS } from '../../../src/engine/units.ts';
 import { rowsOf } from '../../ui/render.ts';
@@ -10,7 +10,7 @@ import { watchRack } from '../../verdict/watched-rack.ts';
 function fillArchive(stateFile: string): void {
   const ids = ['web/blog', ...Array.from({ length: 7999 }, (_, index) => `deleted/${index}`)];
   const means = ids.map((id) => [['instanceMemory', id], { value: 2 ** 40 }] as const);
-  const files = new ValueFiles(new Journal(stateFile, () => undefined));
+  const files = new ValueFiles(new Journals(stateFile, () => undefined));
   const endMs = Math.floor(Date.now() / HOUR_MS) * HOUR_MS;
   for (let fromMs = endMs - 50 * DAY_MS; fromMs < endMs; fromMs += DAY_MS)
     files.append({ fromMs, toMs: fromMs + HOUR_MS }, means);

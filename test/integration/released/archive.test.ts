@@ -2,7 +2,7 @@ import { cpSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { Journal } from '../../../src/archive/journal.ts';
+import { Journals } from '../../../src/archive/journals.ts';
 import { keyOfSubject } from '../../../src/archive/uptime.ts';
 import { type SeriesId, ValueFiles } from '../../../src/archive/values.ts';
 import { SentWeeks } from '../../../src/cli/weekly/sent-weeks.ts';
@@ -31,7 +31,8 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 const log = createLogger('silent');
 const ARCHIVE = 'week/state.json.archive';
 
-const openJournal = (stateFile: string) => new Journal(stateFile, (file, reason) => expect.fail(`${file}: ${reason}`));
+const openJournals = (stateFile: string) =>
+  new Journals(stateFile, (file, reason) => expect.fail(`${file}: ${reason}`));
 
 const recordsIn = (file: string) =>
   readFileSync(file, 'utf8')
@@ -74,7 +75,7 @@ describe.each(releasesWith(ARCHIVE))('the archive of %s is read whole', (release
   const stateFile = join(folder, 'week/state.json');
 
   test.each(['week/state.json', 'state/state.json', 'state/state.json.part-bmc'])('each line of %s.archive', (name) => {
-    const journal = openJournal(join(folder, name));
+    const journal = openJournals(join(folder, name)).lasting;
     const archive = join(folder, `${name}.archive`);
     const files = listFiles(archive).filter((file) => file.endsWith('.jsonl'));
     expect(files).not.toHaveLength(0);
@@ -86,7 +87,7 @@ describe.each(releasesWith(ARCHIVE))('the archive of %s is read whole', (release
   });
 
   test('values and space', () => {
-    const files = new ValueFiles(openJournal(stateFile));
+    const files = new ValueFiles(openJournals(stateFile));
     const values = [...valuesOf(release)];
     expect(values.length).toBeGreaterThan(1000);
     for (const { grid, series, value } of values)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Journal } from '../../../src/archive/journal.ts';
+import { Journals } from '../../../src/archive/journals.ts';
 import { type SeriesId, ValueFiles } from '../../../src/archive/values.ts';
 import { renderReport } from '../../../src/cli/report.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../src/engine/units.ts';
@@ -70,7 +70,7 @@ test('a maintenance is neither an outage nor a task, and an outage in it has its
 
 /** Writes 20 days of hourly values before the start. */
 function writePast({ nowMs, stateFile }: Serving, valuesAt: (daysAgo: number) => readonly [SeriesId, number][]) {
-  const files = new ValueFiles(new Journal(stateFile, () => undefined));
+  const files = new ValueFiles(new Journals(stateFile, () => undefined));
   for (let fromMs = nowMs - 20 * DAY_MS; fromMs < nowMs; fromMs += HOUR_MS)
     files.append(
       { fromMs, toMs: fromMs + HOUR_MS },

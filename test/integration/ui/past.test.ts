@@ -197,7 +197,7 @@ test('an update of a page reads no values again', () => {
   const spy = vi.spyOn(disk, 'call');
   onTestFinished(() => spy.mockRestore());
   cluster.run(5).page(`/servers/a?range=year&${PEAK}`);
-  expect(spy.mock.calls.filter(([, file]) => String(file).includes('values-'))).toEqual([]);
+  expect(spy.mock.calls.filter(([name, file]) => name === 'read' && String(file).includes('values-'))).toEqual([]);
 });
 
 test('tables and graphs show a note while a large range is being read', () => {

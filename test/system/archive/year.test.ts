@@ -3,9 +3,10 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { disk } from '../../../src/archive/disk.ts';
-import { archiveLimits, Journal } from '../../../src/archive/journal.ts';
+import { Journals } from '../../../src/archive/journals.ts';
 import type { Observation } from '../../../src/archive/uptime-recorder.ts';
 import { ValueFiles } from '../../../src/archive/values.ts';
+import { archiveLimits } from '../../../src/archive/week-folders.ts';
 import { DAY_MS, HOUR_MS } from '../../../src/engine/units.ts';
 import { graphedMeasures } from '../../../src/usage/measures.ts';
 import { addAffected } from '../../../src/verdict/history/affected.ts';
@@ -36,7 +37,7 @@ async function simulate({ archive, latest, usage }: Records, stateFile: string, 
     (one, index): Observation => (index % 3 === 0 && one.kind === 'instance' ? { ...one, condition: 'down' } : one),
   );
   expect(means.length).toBeGreaterThan(650 * times);
-  const values = new ValueFiles(new Journal(stateFile, () => undefined));
+  const values = new ValueFiles(new Journals(stateFile, () => undefined));
   const endMs = Math.floor(input.nowMs / HOUR_MS) * HOUR_MS;
   for (let fromMs = endMs - 426 * DAY_MS; fromMs < endMs; fromMs += HOUR_MS) {
     const [hour, isOutage] = [{ fromMs, toMs: fromMs + HOUR_MS }, fromMs % DAY_MS === 0];
@@ -86,6 +87,31 @@ const pages = [
   ['/week', { values: 7, space: 28, uptime: 14, incidents: 14 }, 1],
   ['/history', { incidents: 397 }, 0],
 ] as const;
+
+test('a day of the reference cluster writes under 2.5 MB to the archive, and keeps under 0.2 MB', async () => {
+  const { app, scrapeUntil, stateFile } = await watchRack('lxd', 'ceph', 'bmc', 'frr', 'switch', 'dns', 'haproxy');
+  await scrapeUntil(() => expect(app.views().every(({ up }) => up)).toBe(true));
+  const { records } = app.evaluator;
+  const [latest, views] = [records.latest as LatestResult, app.views()];
+  const bytes = { append: 0, replaceDurably: 0 };
+  const { call } = disk;
+  const spy = vi.spyOn(disk, 'call').mockImplementation((name, ...args) => {
+    if (name === 'append' || name === 'replaceDurably') bytes[name] += String(args[1]).length;
+    return Reflect.apply(call, disk, [name, ...args]);
+  });
+  onTestFinished(() => spy.mockRestore());
+  for (let minute = 1; minute <= 1440; minute++) {
+    const nowMs = latest.input.nowMs + minute * 60_000;
+    const fresh = views.map((view) => ({
+      ...view,
+      ...(view.snapshot && { snapshot: { ...view.snapshot, takenAt: nowMs } }),
+    }));
+    records.add({ ...latest, input: { ...latest.input, nowMs }, views: fresh }, stateFile);
+  }
+  expect(bytes.append).toBeGreaterThan(50e3);
+  expect(bytes.append).toBeLessThan(200e3);
+  expect(bytes.append + bytes.replaceDurably).toBeLessThan(2.5e6);
+});
 
 test.each(clusters)('13 months at $times times the reference cluster', async ({ maxBytes, times }) => {
   const { app, scrapeUntil, stateFile } = await watchRack('lxd', 'ceph', 'bmc', 'frr', 'switch', 'dns', 'haproxy');

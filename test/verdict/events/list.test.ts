@@ -64,13 +64,47 @@ test('a flood has a limit, and displaces no error', () => {
   expect(Math.max(...events.map(({ text }) => text.length))).toBe(500);
 });
 
+test('the events of short-lived instances displace no others, even across a restart without a list', async () => {
+  const { read, restart } = observe();
+  const edit = { action: 'storage-pool-updated', at: START_MS, entity: { kind: 'storage-pools', name: 'fast' } };
+  read(lxd({ instances: [instance('web', 'a')], failedOperations: [backup('timeout')], changes: [edit] }));
+  const jobs = Array.from({ length: 150 }, (_, n) => instance(`job-${n}`, 'a'));
+  const at = START_MS + 60_000;
+  const entities = jobs.map(({ name, project }) => ({ kind: 'instances', project, name }));
+  read(
+    lxd({
+      instances: [instance('web', 'a'), ...jobs],
+      failedOperations: entities.map((entity) => failure('Backing up instance', 'timeout', { at, entity })),
+      changes: entities.map((entity) => ({ action: 'instance-stopped', at, entity })),
+    }),
+  );
+  await restart();
+  read({});
+  const names = read(withFailures(backup('other', 3))).events.map(({ name }) => name);
+  expect(names.filter((name) => !name.startsWith('p/job'))).toEqual(['p/web', 'p/web', 'fast']);
+  expect(names).toHaveLength(203);
+});
+
+test('the events of a renamed instance follow it, and not its old name', () => {
+  const { read } = observe();
+  read(withFailures(backup('timeout')));
+  const { events } = read(
+    lxd({ instances: [instance('blog', 'a', { uuid: 'web' }), instance('web', 'a', { uuid: 'new' })] }),
+  );
+  expect(events).toMatchObject([{ name: 'p/blog', thing: 'instance.p.blog' }]);
+});
+
 test.each(['{"events":', '{"version":2}'])('the file %s is kept, and does not stop new events', async (text) => {
   const { read, restart, stateFile } = observe();
   read(withFailures(backup('first')));
   writeFileSync(`${stateFile}.archive/events.v1.json`, text);
   await restart();
   expect(read(withFailures(backup('second'))).events).toHaveLength(1);
-  expect(readdirSync(`${stateFile}.archive`)).toEqual(['events.v1.json', expect.stringContaining('.invalid-')]);
+  expect(readdirSync(`${stateFile}.archive`)).toEqual([
+    'events.v1.json',
+    expect.stringContaining('.invalid-'),
+    'instances.v1.jsonl',
+  ]);
 });
 
 test('an error stands beside the incident that it precedes, and stays explained by a fault of its thing', () => {

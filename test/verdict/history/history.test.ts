@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { type DatedFinding, stateOf } from '../../../src/checks/framework/finding.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
 import { VerdictHistory } from '../../../src/verdict/history/history.ts';
+import { IncidentLog, MAX_ENTRIES } from '../../../src/verdict/history/incident-log.ts';
 import { listIncidents } from '../../../src/verdict/incidents/incidents.ts';
 import type { Verdict } from '../../../src/verdict/incidents/verdict.ts';
 import { Records } from '../../../src/verdict/records.ts';
@@ -165,4 +166,27 @@ test.each(['BmcLogCritical', 'BmcMemoryErrors'])('%s does not keep the line of a
     [10, undefined, `sensors.a: ${check}`],
     [10, 20, 'part.a: BmcPartUnhealthy'],
   ]);
+});
+
+test('no number of later incidents displaces one that lasts', () => {
+  const lasting = {
+    check: 'InstanceDown',
+    thing: 'web',
+    cause: '',
+    state: 'broken',
+    isMaintenance: false,
+    size: 1,
+    fromMs: 0,
+  } as const;
+  const later = Array.from({ length: MAX_ENTRIES }, (_, n) => ({ ...lasting, thing: `job-${n}`, fromMs: n + 1 }));
+  const log = new IncidentLog();
+  log.restore(
+    [
+      ...later.map((entry) => ({ ...entry, toMs: 1000 })),
+      ...later.map((entry) => ({ ...entry, isYoung: true as const })),
+      lasting,
+    ],
+    [],
+  );
+  expect([log.entries.length, log.entries.at(-1)]).toEqual([MAX_ENTRIES, lasting]);
 });

@@ -54,6 +54,15 @@ const timeFieldByAction: Readonly<Record<string, keyof MemberJournal>> = {
   'cluster-member-healed': 'healedAt',
 };
 
+/** The changes of deleted instances go first, because a CI system can delete many between two reads. */
+function limitChanges(changes: readonly Change[]): readonly Change[] {
+  if (changes.length <= MAX_CHANGES) return changes;
+  const idOf = ({ entity }: Change) => `${entity?.kind} ${entity?.project}/${entity?.name}`;
+  const deleted = new Set(changes.filter(({ action }) => action === 'instance-deleted').map(idOf));
+  const index = changes.findIndex((change) => deleted.has(idOf(change)));
+  return changes.toSpliced(Math.max(0, index), 1);
+}
+
 /**
  * Recent history of members and instances, from the event stream and the lists of members and operations. It is lost
  * when rackwatch restarts, and only supplements the data that LXD returns.
@@ -155,7 +164,7 @@ export class Journal {
     const isOfMaintenance =
       this.maintenanceOperationIds.size > 0 && /^instance-(migrated|shutdown|stopped)$/.test(action);
     if (changeActions.some((actions) => actions.test(action)) && !isOfMaintenance && this.stops.isRequested(event))
-      this.changes = [...this.changes.slice(1 - MAX_CHANGES), { action, at, entity, location }];
+      this.changes = limitChanges([...this.changes, { action, at, entity, location }]);
   }
 
   #addMaintenance({ kind, member, startedAt }: Maintenance): void {

@@ -30,6 +30,15 @@ test('counts events by action', () => {
   ]);
 });
 
+test('the deletion of many instances between two reads displaces no other change', () => {
+  const journal = new Journal();
+  const change = (action: string, kind: 'networks' | 'instances', name: string) =>
+    journal.add({ kind: 'lifecycle', action, at: 0, requested: true, entity: { kind, project: 'p', name } });
+  change('network-updated', 'networks', 'lan');
+  for (let job = 0; job < 300; job++) change('instance-deleted', 'instances', `job-${job}`);
+  expect([journal.changes.length, journal.changes[0]?.action]).toEqual([100, 'network-updated']);
+});
+
 test('follows an evacuation and its restore', () => {
   const journal = new Journal();
   journal.add(maintenance('evacuating', 1000));
