@@ -1,6 +1,7 @@
-import fs, { mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { disk } from '../../../src/archive/disk.ts';
 import { DAY_MS } from '../../../src/engine/units.ts';
 import type { RangeName } from '../../../src/usage/ring.ts';
 import { clusterWith, Serving, withMemory } from '../../archive/serving.ts';
@@ -63,18 +64,21 @@ test('an archive that is deleted starts again', () => {
   expect(lastOf(serving.pass(50, withMemory(10)), 'week', 3)).toEqual([_, 10, 10]);
 });
 
-test.skipIf(!fs.existsSync('/dev/full'))('a full disk is a finding while it lasts, and costs no record', () => {
+test('a full disk is a finding while it lasts, and costs no record', () => {
   const serving = new Serving().pass(1);
   const folder = `${serving.stateFile}.archive/2026-12-21`;
-  const files = ['uptime', 'incidents'].map((name) => join(folder, `${name}.v1.jsonl`));
-  mkdirSync(folder, { recursive: true });
-  for (const file of files) symlinkSync('/dev/full', file);
+  const { call } = disk;
+  const full = vi.spyOn(disk, 'call').mockImplementation((name, ...args) => {
+    if (name === 'append') throw Object.assign(new Error('ENOSPC: no space left on device'), { code: 'ENOSPC' });
+    return Reflect.apply(call, disk, [name, ...args]);
+  });
+  onTestFinished(() => full.mockRestore());
   serving.pass(5, clusterWith({ state: 'stopped' })).pass(14);
   expect(serving.records.latest?.verdict.headline).toMatch(/cannot write the archive.*ENOSPC/);
-  for (const file of files) rmSync(file);
+  full.mockRestore();
   expect(serving.pass(12).records.latest?.verdict.state).toBe('ok');
   expect(serving.restart(0).pass(0).minutesOf('p/db')).toEqual({ up: 32 });
-  expect(readFileSync(files[1] as string, 'utf8')).toContain('p/web is down');
+  expect(readFileSync(join(folder, 'incidents.v1.jsonl'), 'utf8')).toContain('p/web is down');
 });
 
 test('a written row of uptime does not hide that the values cannot be written', () => {
