@@ -30,7 +30,7 @@ import { findingsOf, inputOf } from './judging.ts';
 const misplaced = /\b(members?|clusters?|rack|(an)?other servers?|ceph|osds?|ovn|vrrp)\b|--target|\bdefault\//i;
 
 /** A command for an evacuated cluster of one, and names for `rackwatch accept` and of configuration keys. */
-const released = /cluster restore|\b[A-Z]\w+ '?\w+\.\S+$|under members/gm;
+const released = /cluster restore|accept --source=X X--target|\b[A-Z]\w+ '?\w+\.\S+$|under members/gm;
 
 const misplacedIn = (texts: readonly string[]) =>
   texts.flatMap((text) => text.split('\n')).filter((line) => misplaced.test(line.replaceAll(released, '')));

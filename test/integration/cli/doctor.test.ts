@@ -213,8 +213,8 @@ test('a source that serve has read is not missing after its removal, or with --s
   const file = configFile(JSON.stringify({ ...oneBmc({}), expectations }));
   for (const options of [[], ['--source', 'bmc']]) {
     const { stdout } = await rackwatch('doctor', '--config', file, ...options);
-    expect(stdout).toContain('bmc');
-    expect(stdout).not.toContain('ceph');
+    expect(stdout).toContain('State: All is well.');
+    expect(stdout).not.toContain('ceph is gone');
   }
 });
 

@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { type DemoPeer, RoutingModel } from '../../../src/demo/frr/model.ts';
 import { HOUR_MS, MINUTE_MS } from '../../../src/engine/units.ts';
+import { readState, writeState } from '../../../src/verdict/expectations/state-file.ts';
 import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
 import { type DemoOptions, watchDemo } from '../../support/scenarios/watched-demo.ts';
@@ -118,12 +119,25 @@ test('preflight does not drop the providers if it has never seen one', async () 
 test('a migration to Incus is named, and what was learned survives the renamed key', async () => {
   const { demo, faults, look } = await watch({ only: ['lxd', 'ceph'] });
   await look();
-  // A link that the configuration no longer lists is missing, and its id contains the source.
-  const withoutLink = (config: string) => config.replace('bond-sw01.53', 'unused');
-  await demo.restart(withoutLink);
+  // A link that the server has lost is missing, and its id contains the source.
+  const withWildcard = (config: string) => config.replace('"bond-sw01.53"', '"bond-sw01.53*"');
+  const lostLink = {
+    source: 'lxd',
+    target: 'abydos',
+    kind: 'link',
+    name: 'bond-sw01.530',
+    member: 'abydos',
+    sinceMs: 1,
+  };
+  await demo.restart((config) => {
+    const file = JSON.parse(config).expectations.state_file;
+    const stored = readState(file);
+    writeState(file, { ...stored, things: [...stored.things, lostLink] });
+    return withWildcard(config);
+  });
   await look();
   const missing = faults();
-  expect(missing.join()).toContain('ExpectedMissing bond-sw01.53');
+  expect(missing.join()).toContain('ExpectedMissing bond-sw01.530');
   demo.acceptFor(86_400);
   expect((await look(1)).state).toBe('ok');
   const incidents = demo.app.evaluator.records.history.entries.map(({ fromMs }) => fromMs);
@@ -135,12 +149,12 @@ test('a migration to Incus is named, and what was learned survives the renamed k
   Object.assign(demo.state, { server: 'incus' });
   const headline = 'the server now runs Incus, so sources.lxd is outdated (run "rackwatch init").';
   expect(await look(4)).toMatchObject({ state: 'unknown', headline, incidents: [{ state: 'unknown' }] });
-  await demo.restart(withoutLink);
+  await demo.restart(withWildcard);
   expect(await look()).toMatchObject({ state: 'unknown', headline, incidents: [{ state: 'unknown' }] });
   expect(await demo.render()).not.toMatch(/^rackwatch_alert\{.*"(Outage|ClusterSilent)"/m);
 
   const expected = '"expected":[{"source":"lxd","target":"cluster","kind":"member","name":"abydos"}],"state_file"';
-  await demo.restart((config) => withoutLink(config).replace('"lxd":', '"incus":').replace('"state_file"', expected));
+  await demo.restart((config) => withWildcard(config).replace('"lxd":', '"incus":').replace('"state_file"', expected));
   expect((await look()).state).toBe('ok');
   expect(faults().toSorted()).toEqual(missing.toSorted());
   const { records } = demo.app.evaluator;
