@@ -14,4 +14,5 @@ test.each<[string, boolean, TimedStep[]]>([
   ['a crash after a backup lasts for days', false, [['app crashes after its backup', 7], ['three days pass', 1], ['rackwatch is away for 240 s', 7], ['app is deleted', 7]]],
   ['a fan stays away for days', true, [['the fan disappears', 14], ['three days pass', 1], ['rackwatch is away for 15 s', 7], ['three days pass', 1], ['the fan was removed on purpose', 7]]],
   ['a fan is still away after its acceptance', false, [['the fan disappears', 1], ['fault 0 is accepted for 20 minutes', 1], ['three days pass', 14]]],
+  ['a crash and a lost fan outlast unreadable files', false, [['app crashes', 7], ['the fan disappears', 14], ['rackwatch starts without access to its files', 14], ['rackwatch starts without its state file', 14]]],
 ])('%s', (_, isCluster, steps) => checkHistory(isCluster, steps));

@@ -7,6 +7,7 @@ import { appendAcceptances } from '../../../src/verdict/silences/acceptances/fil
 import { appendPlannedWork } from '../../../src/verdict/silences/planned-work/file.ts';
 import { temporaryFile } from '../../support/temporary.ts';
 import { start } from '../assessing.ts';
+import { denyReads } from '../files/denied-reads.ts';
 import { scrapeAlerts, Trace } from '../trace/trace.ts';
 import { Judge } from './judge.ts';
 import { Pager } from './pager.ts';
@@ -126,16 +127,30 @@ class History {
     this.judge.endPlannedWork();
   }
 
-  /** @param meanwhile can change the stored files */
-  async restartRackwatch(absentSeconds: number, meanwhile?: (stateFile: string) => void): Promise<void> {
+  async restartRackwatch(absentSeconds: number, meanwhile?: () => void): Promise<void> {
     await this.#evaluator.close();
-    meanwhile?.(this.#stateFile);
+    meanwhile?.();
     this.judge.noteRestart();
     this.world.forgetEvents();
     this.world.advance(1000 * absentSeconds);
     this.#seconds += absentSeconds;
     this.pager.dropPending();
     this.#evaluator = start(this.#stateFile);
+  }
+
+  /** The owner corrects the permissions after some minutes, without another restart. */
+  async startWithUnreadableState(isDenied: (suffix: string) => boolean, minutes: number): Promise<void> {
+    let allow: (() => void) | undefined;
+    await this.restartRackwatch(15, () => {
+      allow = denyReads((file) => file.startsWith(this.#stateFile) && isDenied(file.slice(this.#stateFile.length)));
+    });
+    this.judge.isStateUnreadable = true;
+    try {
+      this.pass(minutes);
+    } finally {
+      allow?.();
+      this.judge.isStateUnreadable = false;
+    }
   }
 
   stepClock(minutes: number): void {
@@ -191,6 +206,8 @@ function listSteps(members: readonly string[]): readonly (readonly [string, Step
       `rackwatch is away for ${seconds} s`,
       (history) => history.restartRackwatch(seconds),
     ]),
+    ['rackwatch starts without access to its files', (history) => history.startWithUnreadableState(() => true, 7)],
+    ['rackwatch starts without its state file', (history) => history.startWithUnreadableState((suffix) => !suffix, 14)],
     ...each([-60, 60], (minutes) => [`the clock steps by ${minutes} min`, (history) => history.stepClock(minutes)]),
   ];
 }

@@ -37,6 +37,8 @@ interface Seen {
 
 export class Judge {
   readonly violations: string[] = [];
+  /** The fault of the state folder then stands in for those that rackwatch can't know. They must return afterwards. */
+  isStateUnreadable = false;
   readonly #world: World;
   readonly #silences = new Set<Silence>();
   /** These times only count while rackwatch runs, and ignore steps of the clock. */
@@ -73,9 +75,14 @@ export class Judge {
     // The cluster needs 20 s to miss a member.
     const lost = down.filter((thing) => !thing.startsWith('server.') && !(thing === FAN && this.#isSilenced(thing)));
     if (lost.length > 0 && seen.headline.startsWith('All is well')) this.#report(`"All is well" without ${lost}`);
-    for (const message of seen.messages)
+    for (const message of seen.messages.filter(({ id }) => !id.startsWith('RackwatchStateNotSaved')))
       if (message.reason === undefined) this.#judgeOpening(message, down);
       else this.#judgeClosing(message, message.reason);
+    if (this.isStateUnreadable) {
+      if (!seen.shown.includes('program.rackwatch')) this.#report('the unreadable state is not on the Overview');
+      for (const thing of this.#world.listThings()) this.#unreportedSinceMs.set(thing, this.#elapsedMs);
+      return;
+    }
     for (const thing of this.#world.listThings()) {
       this.#judgeLasting(thing, down, seen.open);
       this.#judgeOverview(thing, down, seen.shown);
@@ -144,6 +151,8 @@ export class Judge {
   /** The notification of a thing that it needs is enough, while that is down too. */
   #judgeLasting(thing: string, down: readonly string[], open: readonly Message[]): void {
     const causes = this.#world.listNeeded(thing).filter((needed) => down.includes(needed));
+    // A fault that begins while no server answers is a part of that outage.
+    if (thing === FAN && this.#world.members.length === 1 && down.includes('server.a')) causes.push('server.a');
     const isReported = open.some((message) => this.#listSubjects(message).some((subject) => causes.includes(subject)));
     const limitMs = thing === FAN ? NOTIFIES_OF_PART_AFTER_MS : NOTIFIES_AFTER_MS;
     if (!down.includes(thing) || isReported || this.#isSilenced(thing))
