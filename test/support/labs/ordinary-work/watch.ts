@@ -29,7 +29,7 @@ export function install(flags: readonly string[], folder: string, { answers = []
   const { incus, lxd, probes } = config.sources;
   for (const access of [lxd ?? incus, probes?.lxd ?? {}])
     for (const key of ['certificate', 'key_file']) access[key] &&= resolve(folder, access[key]);
-  config.expectations.state_file = join(folder, 'state.json');
+  config.expectations = { ...config.expectations, state_file: join(folder, 'state.json') };
   const nodeFlags = ['--import', `${clock}?skips=${join(folder, 'skips.json')}`];
   return { output, serve: () => startRackwatch(config, namespace, { flags: nodeFlags }) };
 }
