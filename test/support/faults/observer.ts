@@ -39,7 +39,6 @@ export async function setUpRackwatch() {
   // `serve` gets its file in another folder.
   incus.certificate = join(folder, incus.certificate);
   incus.key_file = join(folder, incus.key_file);
-  config.expectations.state_file = 'state.json';
   return {
     /** Each start has a new state, so that no case counts the losses of an earlier one. */
     serve: () => startRackwatch(config, namespaceName('lan')),
