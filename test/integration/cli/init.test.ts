@@ -47,7 +47,6 @@ test('discovers the cluster, the OVN databases and the routers from one endpoint
   const certificate = new X509Certificate(readFileSync(lxd.server_certificate));
   expect(parse(text)).toEqual({
     listen: '127.0.0.1:9947',
-    expectations: { state_file: 'state/state.json' },
     sources: {
       lxd: {
         endpoints: lxd.endpoints,

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { disk } from '../../../src/archive/disk.ts';
 import { SummaryReader } from '../../../src/archive/summary.ts';
 import { Serving } from '../../archive/serving.ts';
-import { linksOf, renderAt, rowsOf, textOf } from '../../ui/render.ts';
+import { linksOf, rowsOf, textOf } from '../../ui/render.ts';
 import { instance, lxd } from '../../verdict/small-cluster.ts';
 
 const at = (clock: string) => `2026-12-21T${clock}Z`;
@@ -157,18 +157,6 @@ test.each([
   const cluster = new Cluster().run(2);
   for (const path of ['/', '/servers', '/servers/a', '/network'])
     expect(cluster.page(`${path}?at=${text}&by=constructor`)).toContain(`The time in the URL ${sentence}`);
-});
-
-test('without an archive, tables and times reach back one day', () => {
-  const observed = lxd({
-    instances: [web],
-    memoryWithoutCache: [{ project: 'p', name: 'web', bytes: 7, totalBytes: 99 }],
-  });
-  const given = { input: { nowMs: Date.parse(at('00:00')) } };
-  expect(renderAt('/servers?at=2026-12-18T00:00Z', observed, given)).toContain(
-    'one day without expectations.state_file',
-  );
-  expect(rowsOf(renderAt('/instances?range=year', observed, given), 'Instances')).toHaveLength(1);
 });
 
 test.each([

@@ -1,4 +1,4 @@
-import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -117,12 +117,11 @@ test.each([
   expect((await initWith('', ...answer)).config.sources.probes).toEqual(probes);
 });
 
-test('a second run proposes the weekly report for an existing receiver, with the state file that it needs', async () => {
+test('a second run proposes the weekly report for an existing receiver', async () => {
   const { file, text } = await initWith('pagerduty', 'key', 'slack', 'https://192.0.2.1/', '', 'localhost');
   expect(text).not.toContain('weekly_report');
-  writeFileSync(file, text.replace(/^expectations:\n.*\n/m, ''));
   const { config, output } = await runInit({ config: file }, {}, ['n', 'y']);
   expect(config.notify[1]).toEqual({ slack: { url_file: 'secrets/slack.url' }, weekly_report: true });
-  expect(output).toContain('notify.1.weekly_report, expectations.state_file.');
+  expect(output).toContain('notify.1.weekly_report.');
   expect((await runInit({ config: file }, {}, [])).output).not.toContain('Send the weekly report');
 });
