@@ -29,7 +29,7 @@ describeLab('loop mount', () => {
     await until(hasFinding, { what: 'the finding' });
     for (const path of ['/metrics', '/-/healthy', '/', '/week', '/history', '/api/report'])
       expect((await fetch(url + path)).status, path).toBe(200);
-    expect(await get('/api/verdict')).toMatch(/cannot write the history: the access to \S+ hangs/);
+    expect(await get('/api/verdict')).toMatch(/cannot read the history: the access to \S+ hangs/);
     thaw();
     await until(async () => !(await hasFinding()), { what: 'the end of the finding' });
     expect(['', '.verdict', '.history', '.seen'].filter((suffix) => !existsSync(stateFile + suffix))).toEqual([]);
