@@ -24,7 +24,7 @@ function watchPageCache(): () => void {
 
 function minutesOfValues({ nowMs, records }: Serving, name: string): number {
   const grid = { fromMs: nowMs - DAY_MS, stepMs: 2 * DAY_MS, steps: 1 };
-  const [means] = records.archive?.values.read([['instanceMemory', name]], grid) ?? [];
+  const [means] = records.archive.values.read([['instanceMemory', name]], grid) ?? [];
   return Math.round((means?.knownMs ?? 0) / MINUTE_MS);
 }
 

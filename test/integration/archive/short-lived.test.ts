@@ -57,7 +57,7 @@ test('deleted jobs keep their values and uptime in the archive, and leave the me
   runJobs(serving, 1, 3).pass(75, clusterOf([web]), 3);
   const { archive, usage } = serving.records;
   expect([[...usage.ids('instanceMemory')], [...usage.ids('volumeUsed')]]).toEqual([['p/web'], ['p/web']]);
-  expect(archive?.values.ofInstances('instanceMemory', { fromMs, toMs: fromMs + 2 * HOUR_MS }).size).toBe(13);
+  expect(archive.values.ofInstances('instanceMemory', { fromMs, toMs: fromMs + 2 * HOUR_MS }).size).toBe(13);
   expect(serving.minutesOf(`p/job-${fromMs}-0`)).toEqual({ up: 15 });
 });
 

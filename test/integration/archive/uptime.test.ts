@@ -123,7 +123,7 @@ test('the history of 0.4.0 moves into the archive, once', () => {
   const serving = new Serving('UTC', new Date(atMs).toISOString());
   cpSync(released, `${serving.stateFile}.history`);
   serving.pass(1).restart(1).pass(1);
-  const stored = [...(serving.records.archive?.incidents.read({ fromMs: 0, toMs: atMs + 1 }) ?? [])].flat();
+  const stored = [...(serving.records.archive.incidents.read({ fromMs: 0, toMs: atMs + 1 }) ?? [])].flat();
   expect(stored.map(({ cause }) => cause).sort()).toEqual(entries.map(({ cause }) => cause).sort());
 });
 

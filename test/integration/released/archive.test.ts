@@ -153,7 +153,7 @@ describe.each(releasesWith(ARCHIVE))('in the week after an upgrade from %s', (re
       );
     const names = [...rowsOf(release, /uptime/)].flatMap((row) => row.names);
     const listMissing = () => {
-      const subjects = new Set(archive?.uptime.read(thisWeek).subjects.map(keyOfSubject));
+      const subjects = new Set(archive.uptime.read(thisWeek).subjects.map(keyOfSubject));
       return [...series.filter((one) => !usage.has(...one)), ...names.filter((name) => !subjects.has(name))];
     };
     await passUntil(site, (minutes) => listMissing().length === 0 || minutes === 20);

@@ -42,10 +42,10 @@ async function simulate({ archive, latest, usage }: Records, stateFile: string, 
   for (let fromMs = endMs - 426 * DAY_MS; fromMs < endMs; fromMs += HOUR_MS) {
     const [hour, isOutage] = [{ fromMs, toMs: fromMs + HOUR_MS }, fromMs % DAY_MS === 0];
     values.append(hour, means);
-    archive?.uptime.add(hour, isOutage ? outage : up);
+    archive.uptime.add(hour, isOutage ? outage : up);
     if (!isOutage) continue;
     const affected = addAffected([], { ...hour, observations: outage }, outage, outage);
-    archive?.incidents.add([
+    archive.incidents.add([
       {
         check: 'MemberOffline',
         thing: 'server.a',
@@ -73,7 +73,7 @@ function listReads(run: () => void): readonly string[] {
   run();
   const files = spy.mock.calls
     .filter(([name]) => name === 'read')
-    .map(([, file]) => String(file).split('.archive/')[1] ?? '');
+    .map(([, file]) => String(file).split(/\.archive\/(?:first-day\/)?/)[1] ?? '');
   spy.mockRestore();
   return files;
 }
@@ -125,7 +125,7 @@ test.each(clusters)('13 months at $times times the reference cluster', async ({ 
   const bytes = fs
     .readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .reduce((sum, name) => sum + fs.statSync(join(folder, name)).size, 0);
-  const keptDays = (Date.now() - (records.archive?.fromMs ?? 0)) / DAY_MS;
+  const keptDays = (Date.now() - (records.archive.fromMs ?? 0)) / DAY_MS;
   expect(keptDays).toBeGreaterThan(397);
   // The folder of this week is older than the simulated ones, so its creation has deleted none.
   expect(keptDays).toBeLessThan((archiveLimits.weeks + 1) * 7);
