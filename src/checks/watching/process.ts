@@ -102,8 +102,7 @@ const rackwatchStateLost = defineFault({
     find({ invalidStateFiles: files = [] }) {
       if (files.length === 0) return [];
       const text = `rackwatch has lost a part of its state: it has set ${plural(files.length, 'invalid file')} aside`;
-      const hint =
-        'Restore a backup. Or look for stopped instances and missing parts yourself, and delete these files.';
+      const hint = 'It may no longer report earlier crashes and missing parts';
       return [
         { state: 'degraded', thing: thingOf('program', 'rackwatch'), name: 'stored files', text, hint, details: files },
       ];
