@@ -32,7 +32,7 @@ export async function accept(options: CliOptions, first = '', second = ''): Prom
     const folder = dirname(config.expectations.state_file);
     if (isNotFound(error))
       throw new Error(
-        `${folder} does not exist: start serve first, or set expectations.state_file to the file that it uses`,
+        `${folder} does not exist: serve has not run yet, cannot create it, or logs another state file at its start`,
       );
     throw error;
   }

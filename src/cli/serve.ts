@@ -67,7 +67,7 @@ export async function serve(options: CliOptions): Promise<number> {
     compareFiles: sourceNames.length === 0 ? compareRunningFiles(file) : undefined,
   });
   const server = await listenOn(app, address, config);
-  log.info({ url: serverUrl(server) }, 'listening');
+  log.info({ url: serverUrl(server), state: config.expectations.state_file }, 'listening');
   // For the health check.
   writeRuntimeFile('address', serverUrl(server).replace(/^https?:\/\//, ''), log);
   reloadOnSighup(app);

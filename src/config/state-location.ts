@@ -11,18 +11,18 @@ export const STATE_FOLDER = 'state';
 
 /**
  * The default of `expectations.state_file`. Neither the user nor the working directory affects it, so a command finds
- * the files of the service, even under sudo.
+ * the files of the service, even under sudo. A link is not followed, because its target may change with each deployment.
  * @param stateDirectory systemd sets it for `StateDirectory=`, and separates several folders with colons
  */
 export function defaultStateFile(configFile: string, stateDirectory = process.env['STATE_DIRECTORY']): string {
   const file = resolve(configFile);
   const isOfService = file.startsWith(`${SERVICE_FOLDER}/`);
   const usualFolder = isOfService ? SERVICE_STATE_FOLDER : join(dirname(file), STATE_FOLDER);
+  const folder = resolve(stateDirectory?.split(':')[0] || usualFolder);
+  // Such a folder belongs to one service, whose configuration may get a new name at each change, as on NixOS.
+  if (folder !== usualFolder) return join(folder, 'state.json');
+  // The configurations of several clusters can share a folder.
   const path = isOfService ? relative(SERVICE_FOLDER, file) : basename(file);
   const name = path.slice(0, path.length - extname(path).length).replaceAll('/', '-');
-  // The configurations of several clusters can share a folder.
-  return resolve(
-    stateDirectory?.split(':')[0] || usualFolder,
-    name === 'rackwatch' ? 'state.json' : `state-${name}.json`,
-  );
+  return join(folder, name === 'rackwatch' ? 'state.json' : `state-${name}.json`);
 }

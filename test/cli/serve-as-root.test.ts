@@ -21,6 +21,7 @@ test('serve and the commands find the default state, and leave all files to the 
   expect(await serve.get('/metrics')).toMatch(/^rackwatch_planned_work/m);
   serve.child.kill('SIGTERM');
   await serve.ended;
+  expect(await plan()).toContain('no running rackwatch uses');
   await run('configure');
 
   // The other programs read their files through the group of the folder.

@@ -102,7 +102,7 @@ const rackwatchStateLost = defineFault({
     find({ invalidStateFiles: files = [] }) {
       if (files.length === 0) return [];
       const text = `rackwatch has lost a part of its state: it has set ${plural(files.length, 'invalid file')} aside`;
-      const hint = 'It may no longer report earlier crashes and missing parts';
+      const hint = 'Check older faults, stopped instances and hardware yourself, because it may not report them again';
       return [
         { state: 'degraded', thing: thingOf('program', 'rackwatch'), name: 'stored files', text, hint, details: files },
       ];

@@ -25,6 +25,8 @@ export function planWork(installation: Installation, options: CliOptions, words:
   const [word] = words;
   const work = until === undefined ? findEnding(installation, word) : findNew(installation, word, until);
   for (const file of installation.stateFiles) appendPlannedWork(file, work);
+  if (!readRecentFaults(installation).isRunning)
+    process.stderr.write(`rackwatch: no running rackwatch uses ${installation.stateFiles[0]}\n`);
   if (revoke) return print([`the planned work on ${plainText(work.name)} has ended`, ...listWork(installation)]);
   return print([`planned work on ${describe(work)}`, LIMITS_OF_WORK]);
 }

@@ -23,6 +23,7 @@ export interface RecentFaults {
   readonly scopes: readonly WorkScope[];
   /** Why a fault that is not in `seen` may exist anyway. Undefined if it does not. */
   readonly gap: string | undefined;
+  readonly isRunning: boolean;
 }
 
 export function readRecentFaults({ sources, stateFiles }: Installation): RecentFaults {
@@ -31,11 +32,12 @@ export function readRecentFaults({ sources, stateFiles }: Installation): RecentF
   const seen = uniqueBy(running.flatMap(({ faults }) => faults).toSorted(currentCausesFirst), findingKey);
   const known = uniqueBy([...seen, ...files.flatMap(({ faults }) => faults)], findingKey);
   const scopes = files.flatMap((file) => file.scopes ?? []);
-  if (running.length === 0) return { seen, known, scopes, gap: `no running rackwatch uses ${stateFiles[0]}` };
+  if (running.length === 0)
+    return { seen, known, scopes, isRunning: false, gap: `no running rackwatch uses ${stateFiles[0]}` };
   const unread = sources.filter((source) => !running.some(({ completeSources }) => completeSources.includes(source)));
   const gap =
     unread.length === 0 ? undefined : `the running rackwatch does not know all faults of ${unread.join(', ')}`;
-  return { seen, known, scopes, gap };
+  return { seen, known, scopes, gap, isRunning: true };
 }
 
 const currentCausesFirst = (a: SeenFault, b: SeenFault): number =>

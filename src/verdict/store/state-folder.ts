@@ -187,7 +187,7 @@ export class StateFolder {
   }
 
   #renewLock(): void {
-    this.#folderFailures.attempt('write the lock', () => {
+    this.#folderFailures.attempt('create the state folder or its lock', () => {
       const folder = dirname(this.#stateFile);
       if (this.#lock && folder === this.#options.defaultFolder) disk.call('createFolder', folder);
       this.#lock?.renew(this.#setup);

@@ -22,7 +22,7 @@ export const EVERYTHING: WorkScope = { thing: 'everything', name: 'everything' }
 
 /** The pages and the command show this with each announcement. */
 export const LIMITS_OF_WORK =
-  'Each replica of rackwatch needs its own announcement. Alerts without a check, such as those on trends, are not held back.';
+  'Each replica with a separate state needs its own announcement. Alerts without a check, such as those on trends, are not held back.';
 
 export const scopeOfServer = (name: string): WorkScope => ({ thing: thingId('server', name), name });
 
