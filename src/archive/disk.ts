@@ -97,6 +97,16 @@ export const disk = new Disk();
 
 export const isNotFound = (error: unknown): boolean => (error as NodeJS.ErrnoException).code === 'ENOENT';
 
+/** Undefined if the file or folder does not exist. */
+export function ifExists<T>(access: () => T): T | undefined {
+  try {
+    return access();
+  } catch (error) {
+    if (isNotFound(error)) return undefined;
+    throw error;
+  }
+}
+
 /** Undefined if the file is larger. */
 export function readBytes(file: string, maxBytes: number): Buffer | undefined {
   const bytes = disk.call('read', file, maxBytes);

@@ -1,9 +1,9 @@
 import { dirname, join } from 'node:path';
 import { WEEK_MS } from '../engine/units.ts';
 import type { Period } from './calendar.ts';
-import { disk } from './disk.ts';
+import { disk, ifExists } from './disk.ts';
 import { parseLines, toLines } from './lines.ts';
-import { archiveLimits, ifExists, startOfWeek, type Warn, WeekFolders } from './week-folders.ts';
+import { archiveLimits, startOfWeek, type Warn, WeekFolders } from './week-folders.ts';
 
 const ALWAYS: Period = { fromMs: 0, toMs: Number.POSITIVE_INFINITY };
 

@@ -1,7 +1,7 @@
 import { dirname, join } from 'node:path';
 import { MIB } from '../engine/limited-file.ts';
 import { DAY_MS, WEEK_MS } from '../engine/units.ts';
-import { disk, isNotFound, readBytes } from './disk.ts';
+import { disk, ifExists, isNotFound, readBytes } from './disk.ts';
 import { archiveFile, createArchive } from './folder.ts';
 import { parseLines, toLines } from './lines.ts';
 
@@ -136,14 +136,5 @@ export class WeekFolders {
     });
     if (isReadable) disk.call('remove', folder);
     return isReadable === true;
-  }
-}
-
-export function ifExists<T>(access: () => T): T | undefined {
-  try {
-    return access();
-  } catch (error) {
-    if (isNotFound(error)) return undefined;
-    throw error;
   }
 }

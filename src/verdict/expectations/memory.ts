@@ -9,7 +9,7 @@ export interface Pattern {
   readonly name?: string | undefined;
 }
 
-export const matches = (pattern: Pattern, thing: KnownThing): boolean =>
+export const matches = (pattern: Pattern, thing: GroupId & ListedName): boolean =>
   (['source', 'target', 'kind', 'name'] as const).every(
     (key) => pattern[key] === undefined || pattern[key] === thing[key],
   );

@@ -1,6 +1,7 @@
 import type { DatedFinding } from '../../checks/framework/finding.ts';
 import type { ExpectationsConfig } from '../../config/expectations.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
+import { matches } from './memory.ts';
 
 /** Identifies a missing thing that its owner can declare as removed on purpose. */
 export type Removal = Pick<KnownThing, 'source' | 'target' | 'kind' | 'name'>;
@@ -12,7 +13,7 @@ export function removalOf({ check, subject }: DatedFinding, { expected }: Expect
   if (check !== 'ExpectedMissing') return undefined;
   const [source = '', target = '', kind = '', name = ''] = subject.keys;
   const removal = { source, target, kind, name };
-  return expected.some((entry) => keys.every((key) => entry[key] === removal[key])) ? undefined : removal;
+  return expected.some((entry) => matches(entry, removal)) ? undefined : removal;
 }
 
 /** The arguments of `rackwatch accept`. A value that begins with a dash would pass for an option. */

@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { disk, isNotFound } from '../../archive/disk.ts';
+import { disk, ifExists } from '../../archive/disk.ts';
 import { parseStoredJson } from '../../archive/stored-json.ts';
 import { cleanTexts } from '../../engine/clean-text.ts';
 import { invalidName } from './invalid-files.ts';
@@ -8,14 +8,7 @@ import { readStored, readWithSize } from './stored-file.ts';
 // Files of JSON lines, to which commands append while `serve` reads and compacts them. They need no lock.
 
 /** Returns an empty text if the file does not exist. */
-export function readIfExists(file: string): string {
-  try {
-    return readStored(file);
-  } catch (error) {
-    if (isNotFound(error)) return '';
-    throw error;
-  }
-}
+export const readIfExists = (file: string): string => ifExists(() => readStored(file)) ?? '';
 
 export function parseJson(text: string): unknown {
   try {

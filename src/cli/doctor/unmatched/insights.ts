@@ -55,7 +55,7 @@ function findMismatch(path: string, pattern: Pattern, things: readonly Thing[]):
   let candidates = things;
   for (const key of KEYS) {
     const value = pattern[key];
-    const matching = candidates.filter((thing) => matches({ [key]: value }, { ...thing, sinceMs: 0 }));
+    const matching = candidates.filter((thing) => matches({ [key]: value }, thing));
     if (matching.length === 0 && value !== undefined) {
       const known = candidates.map((thing) => thing[key]);
       return [unmatched(`${path}.${key}`, value, `nothing in the cluster has this ${key}`, known)];
