@@ -1,7 +1,9 @@
 import { once } from 'node:events';
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { readRules } from '../../alerts/shipped.ts';
 import { built, contentPanels, substitute } from '../../dashboards/built.ts';
@@ -54,17 +56,36 @@ interface Job {
   readonly static_configs?: readonly object[];
 }
 
+/** A copy of the rules in which no group has an interval of its own, which would make it run in some tests only. */
+function withoutIntervals(folder: string): string {
+  const copy = mkdtempSync(join(tmpdir(), 'rackwatch-rules-'));
+  onTestFinished(() => rmSync(copy, { recursive: true }));
+  for (const file of globSync('*.yml', { cwd: folder }))
+    writeFileSync(join(copy, file), readFileSync(join(folder, file), 'utf8').replaceAll(/^ +interval: .*\n/gm, ''));
+  return copy;
+}
+
+async function countEvaluations(prometheus: Prometheus): Promise<number[]> {
+  const { samples } = await prometheus.ownMetrics();
+  return samples.filter(({ name }) => name === 'prometheus_rule_group_iterations_total').map(({ value }) => value);
+}
+
 /** Returns when all targets have been scraped, and all rules have read the results of each other. */
 export async function startWith(jobs: readonly Job[], ruleFolders: readonly string[]): Promise<Prometheus> {
   const prometheus = await startPrometheus({
     global: { evaluation_interval: '2s' },
-    rule_files: ruleFolders.map((folder) => `${folder}/*.yml`),
+    rule_files: ruleFolders.map((folder) => `${withoutIntervals(folder)}/*.yml`),
     scrape_configs: jobs.map((job) => ({ ...job, scrape_interval: '3s', scrape_timeout: '3s' })),
   });
   onTestFinished(() => prometheus.stop());
   const isSettled = async () =>
     (await prometheus.query('count by (job) (sum_over_time(up[5m]) > 2)')).length === jobs.length;
   await until(isSettled, { what: 'three scrapes of each job' });
+  // Prometheus counts an evaluation when it starts, so the second one proves that the first has ended.
+  const before = await countEvaluations(prometheus);
+  const isEvaluated = async () =>
+    (await countEvaluations(prometheus)).every((count, group) => count >= (before[group] ?? 0) + 2);
+  await until(isEvaluated, { what: 'each group of rules has read these scrapes' });
   return prometheus;
 }
 
