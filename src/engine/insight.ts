@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import type { WallMs } from './clock.ts';
 import type { Emit, Metric } from './metric.ts';
-import type { TargetView } from './target.ts';
+import { closedSocketOf, type TargetView } from './target.ts';
 
 /** A typed key for the facts of a source, exported by the source's `facts.ts`. */
 export interface FactsOf<F extends object> {
@@ -49,6 +49,10 @@ export interface TargetReachability {
   readonly target: string;
   /** Whether the target answered in its last cycle. */
   readonly up: boolean;
+  /** Whether it is down because its host refuses TCP connections. */
+  readonly refuses?: true | undefined;
+  /** See `TargetView`. */
+  readonly unansweredSeconds?: number | undefined;
 }
 
 /** The facts of all sources during one scrape. */
@@ -99,7 +103,8 @@ export function factsView(views: readonly TargetView[]): FactsView {
 function createFactsView(views: readonly TargetView[]): FactsView {
   const factsBySource = new Map<string, TargetFacts<object>[]>();
   const reachabilityBySource = new Map<string, TargetReachability[]>();
-  for (const { ageSeconds = 0, isOutdated, lastCycle, snapshot, source, target, up } of views) {
+  for (const view of views) {
+    const { ageSeconds = 0, isOutdated, lastCycle, snapshot, source, target, unansweredSeconds, up } = view;
     const shortLists = snapshot?.reads?.flatMap((read) => read.shortLists);
     const oldLists = snapshot?.reads?.flatMap((read) => read.oldLists ?? []);
     if (snapshot)
@@ -112,7 +117,9 @@ function createFactsView(views: readonly TargetView[]): FactsView {
         oldLists,
         shortLists,
       });
-    if (lastCycle && !isOutdated) reachabilityBySource.getOrInsert(source, []).push({ target, up });
+    if (!lastCycle || isOutdated) continue;
+    const refuses = closedSocketOf(view) === 'tcp' || undefined;
+    reachabilityBySource.getOrInsert(source, []).push({ target, up, refuses, unansweredSeconds });
   }
   return {
     of: <F extends object>({ alternativeSource = '', source }: FactsOf<F>) =>

@@ -10,6 +10,7 @@ import {
   hasAnswered,
   hasTimedOut,
   isExposed,
+  isRefusal,
   isUnexpected,
   type Snapshot,
   wasRefused,
@@ -40,6 +41,8 @@ export interface TargetView {
   readonly maxAgeMs: number;
   /** Age of `lastCycle`, if it has failed. */
   readonly failureAgeSeconds?: number;
+  /** Time since the start of the first cycle after its last answer, whether that cycle has failed or still runs. */
+  readonly unansweredSeconds?: number | undefined;
   /** Set if no cycle has ended within `stale_after`, because nobody asked for one. `up` is then out of date. */
   readonly isOutdated?: true;
   /** Set if the last cycle has failed or timed out while this process was short of CPU time: the time since its start. */
@@ -55,6 +58,13 @@ export interface TargetView {
 export function ageMsOf({ ageSeconds = 0, snapshot }: TargetView, read?: CollectorRead): number {
   const keptMs = snapshot && read?.keptAt !== undefined ? snapshot.takenAt - read.keptAt : 0;
   return Math.round(1000 * ageSeconds + keptMs);
+}
+
+/** For a target that is down: the kind of socket that has refused its connection. */
+export function closedSocketOf({ lastCycle, up }: TargetView): 'tcp' | 'unix' | undefined {
+  const message = up ? undefined : lastCycle?.outcomes.find(isRefusal)?.failure?.message;
+  if (message === undefined) return undefined;
+  return message.includes('ECONNREFUSED /') ? 'unix' : 'tcp';
 }
 
 /** How long a scrape waits for a target whose last cycle timed out. */
@@ -78,6 +88,7 @@ export class Target {
   #startedAt = Number.NEGATIVE_INFINITY;
   #scrapedAt = Number.NEGATIVE_INFINITY;
   #firstAnswerAt: number | undefined;
+  #unansweredSince: number | undefined;
   #starvedAt: number | undefined;
   #restsUntil = Number.NEGATIVE_INFINITY;
 
@@ -126,6 +137,7 @@ export class Target {
   view(): TargetView {
     const { clock, settings, source } = this.#input;
     const failed = this.#lastCycle && !hasAnswered(this.#lastCycle) ? this.#lastCycle : undefined;
+    const secondsSince = (at?: number) => (at === undefined ? undefined : (clock.monotonic() - at) / 1000);
     const view: TargetView = {
       source: source.name,
       target: this.name,
@@ -133,7 +145,8 @@ export class Target {
       notes: this.#input.spec.notes?.(),
       maxAgeMs: settings.stale_after,
       watchedMs: this.#firstAnswerAt === undefined ? 0 : clock.monotonic() - this.#firstAnswerAt,
-      starvedAgeSeconds: this.#starvedAt === undefined ? undefined : (clock.monotonic() - this.#starvedAt) / 1000,
+      unansweredSeconds: secondsSince(this.#unansweredSince),
+      starvedAgeSeconds: secondsSince(this.#starvedAt),
       ...(this.#lastCycle ? { lastCycle: this.#lastCycle } : {}),
       ...(this.#isOutdated() ? { isOutdated: true } : {}),
       ...(this.#runningCycle ? { isBeingRead: true } : {}),
@@ -177,6 +190,7 @@ export class Target {
     const { clock, log, source, watchCpu } = this.#input;
     const startedAt = clock.monotonic();
     this.#startedAt = startedAt;
+    this.#unansweredSince ??= startedAt;
     const wasShortOfCpu = watchCpu?.();
     let snapshot: Snapshot;
     try {
@@ -199,7 +213,10 @@ export class Target {
   #accept(snapshot: Snapshot): void {
     this.#kept = keepUnread(this.#kept, this.#lastCycle, snapshot).filter(this.#isRecent);
     this.#lastCycle = snapshot;
-    if (hasAnswered(snapshot)) this.#firstAnswerAt ??= snapshot.takenAt;
+    if (hasAnswered(snapshot)) {
+      this.#firstAnswerAt ??= snapshot.takenAt;
+      this.#unansweredSince = undefined;
+    }
     for (const { collector, failure } of snapshot.outcomes) if (failure) this.#countError(collector, failure.code);
     // After a failed cycle, the old values stay exposed until `stale_after`. A collector that reports the silence of
     // its target replaces them.

@@ -11,6 +11,7 @@ import type { TargetView } from '../engine/target.ts';
 import type { InsightResult } from '../insights/run-insight.ts';
 import { establishedStore } from '../model/instances/established/established.ts';
 import { withHangingStarts } from '../model/instances/hanging-starts.ts';
+import { withServingInstances } from '../model/instances/serving.ts';
 import type { FailureImpact } from '../model/redundancy/next-failure/next-failure.ts';
 import type { ServerMembers } from '../model/redundancy/survival/server-members.ts';
 import { withoutRequests } from '../model/routing/routes.ts';
@@ -113,13 +114,10 @@ export class Evaluator {
     const facts = events.complete(factsView(views), nowMs);
     const observed = { facts, hasSeen: expectations.hasSeen, nowMs };
     const reportsUnexplained = !this.#settings.limits.isOff('InstanceStopUnexplained');
-    const completed =
-      this.#completed.get(facts) ??
-      this.#settingMemory.withActualRoles(
-        withHangingStarts(withEstablished(this.#established, observed, reportsUnexplained), nowMs),
-      );
-    this.#completed.set(facts, completed);
-    return completed;
+    return this.#completed.getOrInsertComputed(facts, () => {
+      const expected = withHangingStarts(withEstablished(this.#established, observed, reportsUnexplained), nowMs);
+      return this.#settingMemory.withActualRoles(withServingInstances({ ...observed, facts: expected }));
+    });
   }
 
   /** The verdict that `update` would reach now. */

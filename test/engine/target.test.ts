@@ -171,6 +171,19 @@ test('if all collectors fail, the last snapshot stays until it is stale', async 
   expect(target.view().lastCycle?.outcomes[0]?.failure?.code).toBe('connect');
 });
 
+test('a silence counts from the start of the first cycle without an answer', async () => {
+  const { end, read, target } = targetOf();
+  for (const seconds of [0, 10]) {
+    read(1);
+    expect(target.view().unansweredSeconds).toBe(seconds);
+    await end('timeout', 'timeout');
+    await vi.advanceTimersByTimeAsync(10_000);
+  }
+  read(1);
+  await end(undefined, undefined);
+  expect(target.view().unansweredSeconds).toBeUndefined();
+});
+
 test('one successful collector makes a target up and replaces the snapshot', async () => {
   const { target, read, end } = targetOf();
   read(10_000);

@@ -31,7 +31,7 @@ export interface WatchedTarget {
   /** Whether any daemon, such as a Ceph monitor, responded. If so, a down target is left to the source's checks. */
   readonly hasAnswered?: boolean;
   /** Set if the target is down and refused a connection, so its host runs but its daemon doesn't listen. */
-  readonly closedSocket?: 'tcp' | 'unix';
+  readonly closedSocket?: 'tcp' | 'unix' | undefined;
   /** Set if a TLS connection failed in the last cycle. `pin`: the certificate is not the pinned one. */
   readonly tlsError?: { readonly kind: 'pin' | 'other'; readonly message: string };
   /** `Incus` if the target is configured as LXD and has answered as Incus, or the other way round. */

@@ -48,7 +48,8 @@ export function findDownInstances(context: CheckContext): readonly Fault[] {
   const inUse = view.instances?.filter(
     (one) => !wasStopped(one) || (wereDown.has(instanceThing(one).id) && one.stopReason !== 'unknown'),
   );
-  return (inUse ?? []).flatMap((instance): Fault[] => {
+  const inDoubt = inUse?.filter(({ isServing }) => !isServing);
+  return (inDoubt ?? []).flatMap((instance): Fault[] => {
     const hasPower = powerByMember(facts).get(instance.member) !== false;
     const isKnown = hasKnownState(instance, view);
     if (isKnown && ((hasPower && isRunning(instance)) || !isInService(instance))) return [];

@@ -3,7 +3,7 @@ import type { FactsView } from '../../engine/insight.ts';
 import { type ClusterView, viewCluster } from '../../model/cluster-view.ts';
 import { isHealed, mayRunTwice } from '../../model/members/healing.ts';
 import { blockedDatabaseDisks } from '../../model/members/hosts.ts';
-import { powerByMember } from '../../model/members/index-of-members.ts';
+import { daemonsByMember, powerByMember, showsSignsOfLife } from '../../model/members/index-of-members.ts';
 import { reportedPhase } from '../../model/members/maintenance.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
 import { thingId, thingOf } from '../../model/things.ts';
@@ -16,7 +16,7 @@ import { describeTlsError } from '../watching/unreachable.ts';
 /** The worst fault of a member, and the check that reports it. */
 type MemberFault = Pick<
   Fault,
-  'state' | 'text' | 'plural' | 'hint' | 'planned' | 'isCertain' | 'isOutOfService' | 'possibleCauses'
+  'state' | 'text' | 'plural' | 'hint' | 'action' | 'planned' | 'isCertain' | 'isOutOfService' | 'possibleCauses'
 > & {
   readonly check: FaultName;
 };
@@ -26,7 +26,7 @@ function listMemberFaults(facts: FactsView, reportsPowerOff: boolean): readonly 
   return (view.members ?? []).flatMap((member) => {
     const { name } = member;
     const isPowered = powerByMember(facts).get(name);
-    const fault = findWorstFault(member, view, isPowered || reportsPowerOff ? isPowered : undefined);
+    const fault = findWorstFault(member, facts, isPowered || reportsPowerOff ? isPowered : undefined);
     if (!fault) return [];
     const outageStartSeconds = view.currentOutages?.get(name);
     const start = outageStartSeconds === undefined ? {} : { sinceMs: outageStartSeconds * 1000 };
@@ -65,9 +65,10 @@ const versionTexts = {
 /** Undefined for a healthy member. */
 function findWorstFault(
   member: MemberFacts,
-  view: ClusterView,
+  facts: FactsView,
   isPowered: boolean | undefined,
 ): MemberFault | undefined {
+  const view = viewCluster(facts);
   const { name, status } = member;
   if (isHealed(member, view)) return describeHealed(member, view, isPowered);
   const phase = reportedPhase(member, view);
@@ -78,7 +79,7 @@ function findWorstFault(
     return phase
       ? { check: 'BmcPoweredOff', ...planned, text: `${name} ${phaseTexts[phase]} and powered off` }
       : { check: 'BmcPoweredOff', ...gone, text: `${name} is powered off`, plural: 'servers are powered off' };
-  if (status === 'offline') return describeOffline(name, view);
+  if (status === 'offline') return describeOffline(name, facts);
   if (phase) {
     const text = `${name} ${phaseTexts[phase]}`;
     return isUnreachable
@@ -109,24 +110,37 @@ const HEALING_HINT =
   'Cluster healing starts the instances elsewhere, so power off a server that hangs, or they run twice';
 
 /** A busy member misses heartbeats too. The cluster then stops reporting its instances, but they keep running. */
-function describeOffline(name: string, { healingAfterSeconds, reachable }: ClusterView): MemberFault {
+function describeOffline(name: string, facts: FactsView): MemberFault {
+  const { healingAfterSeconds, reachable } = viewCluster(facts);
   const common = { check: 'MemberOffline', isOutOfService: true } as const;
-  return reachable.get(name)
-    ? {
-        ...common,
-        state: 'degraded',
-        text: `${name} is listed as offline, but answers`,
-        plural: 'servers are listed as offline, but answer',
-        hint: 'Such a server is overloaded, or the disk of its database is full',
-      }
-    : {
-        ...common,
-        state: 'broken',
-        isCertain: true,
-        text: `${name} is offline`,
-        plural: 'servers are offline',
-        ...(healingAfterSeconds ? { hint: HEALING_HINT } : {}),
-      };
+  if (reachable.get(name))
+    return {
+      ...common,
+      state: 'degraded',
+      text: `${name} is listed as offline, but answers`,
+      plural: 'servers are listed as offline, but answer',
+      hint: 'Such a server is overloaded, or the disk of its database is full',
+    };
+  return {
+    ...common,
+    state: 'broken',
+    isCertain: true,
+    ...(showsSignsOfLife(facts, name)
+      ? describeDeadDaemon(name, facts)
+      : { text: `${name} is offline`, plural: 'servers are offline' }),
+    ...(healingAfterSeconds ? { hint: HEALING_HINT } : {}),
+  };
+}
+
+/** A daemon that times out may also have lost its network. */
+function describeDeadDaemon(name: string, facts: FactsView): Pick<Fault, 'text' | 'plural' | 'action'> {
+  const title = facts.reachability({ source: 'incus' }).length > 0 ? 'Incus' : 'LXD';
+  const problem = daemonsByMember(facts).get(name)?.refuses ? 'down' : 'down or unreachable';
+  return {
+    text: `the ${title} daemon on ${name} is ${problem}`,
+    plural: `${title} daemons are ${problem}`,
+    action: `Check the ${title} daemon on ${name}, and its connection to the other servers`,
+  };
 }
 
 function describeHealed(member: MemberFacts, view: ClusterView, isPowered: boolean | undefined): MemberFault {

@@ -1,7 +1,7 @@
 import type { ClusterPart, SourceProfile } from '../../engine/cluster-part.ts';
 import { isPinMismatch } from '../../engine/errors.ts';
-import { type CollectorOutcome, findLoginError, isRefusal } from '../../engine/snapshot.ts';
-import { ageMsOf, type TargetView } from '../../engine/target.ts';
+import { findLoginError } from '../../engine/snapshot.ts';
+import { ageMsOf, closedSocketOf, type TargetView } from '../../engine/target.ts';
 import { otherServerOf } from '../../model/watching/outdated.ts';
 import type { WatchedTarget } from '../framework/check.ts';
 
@@ -35,7 +35,7 @@ export const toWatchedTarget =
       hasAnswered: snapshot !== undefined && profile.hasAnswered?.(snapshot.facts) === true,
       up: up && snapshot !== undefined,
       ...(message !== undefined && { tlsError: { kind: isPinMismatch(message) ? 'pin' : 'other', message } }),
-      ...(!up && describeRefusal(failures)),
+      closedSocket: closedSocketOf(view),
       otherServer: otherServerOf(view),
       loginError: up ? undefined : findLoginError(lastCycle),
       failed: failedCollectors(false),
@@ -55,11 +55,6 @@ export const toWatchedTarget =
       ...(!up && snapshot && withCode('timeout').length > 0 && { timeout: { ageSeconds: failureAgeSeconds } }),
     };
   };
-
-function describeRefusal(failures: readonly CollectorOutcome[]): Pick<WatchedTarget, 'closedSocket'> {
-  const message = failures.find(isRefusal)?.failure?.message;
-  return message === undefined ? {} : { closedSocket: message.includes('ECONNREFUSED /') ? 'unix' : 'tcp' };
-}
 
 /** Parts of the cluster that the source covers. */
 export const partsOfSource = ({ healthyTexts }: SourceProfile): readonly ClusterPart[] =>

@@ -1,12 +1,13 @@
 import { stripBrackets } from '../../engine/brackets.ts';
-import type { FactsView } from '../../engine/insight.ts';
+import type { FactsOf, FactsView, TargetFacts, TargetReachability } from '../../engine/insight.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { type HostFacts, lxdFacts, type MemberFacts } from '../../sources/lxd/facts.ts';
+import { nodeFacts } from '../../sources/node/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { isRunning } from '../cluster-view.ts';
-import { currentList, knownList } from '../known-list.ts';
+import { knownList } from '../known-list.ts';
 import { oncePerView } from '../once-per-view.ts';
 
 /** A member in LXD's list, and whether it answers. */
@@ -20,10 +21,9 @@ export interface KnownMember extends MemberFacts {
 
 /** Members by name. Empty while LXD's list is unknown. */
 export const membersByName = oncePerView((facts): ReadonlyMap<string, KnownMember> => {
-  const reachable = new Map(facts.reachability(lxdFacts).map(({ target, up }) => [target, up]));
   return new Map(
     (knownList(facts, lxdFacts, 'members') ?? []).map((member) => {
-      const answers = reachable.get(member.name) ?? !['offline', 'evacuated'].includes(member.status);
+      const answers = daemonsByMember(facts).get(member.name)?.up ?? !['offline', 'evacuated'].includes(member.status);
       return [member.name, { ...member, answers }];
     }),
   );
@@ -53,17 +53,41 @@ export const powerByMember = oncePerView(
     ),
 );
 
-/** Members that show signs of life apart from LXD: a Ceph monitor that answers, or a working OVN tunnel to them. */
-const membersWithRunningDaemons = oncePerView(
-  (facts): ReadonlySet<string> =>
-    new Set([
-      ...currentList(facts, ovnFacts, 'tunnels').flatMap(({ peer, up }) => (up ? peer : [])),
-      ...facts
-        .of(cephFacts)
-        .flatMap(({ facts: { mons }, up }) => (up && mons?.mons) || [])
-        .flatMap(({ member, reachable }) => (reachable ? member : [])),
-    ]),
+/** How the daemon of each member has responded, by member. */
+export const daemonsByMember = oncePerView(
+  (facts): ReadonlyMap<string, TargetReachability> =>
+    new Map(facts.reachability(lxdFacts).map((daemon) => [daemon.target, daemon])),
 );
+
+/** Whether a read of this age is from after the member's daemon has stopped answering. An older one proves no life. */
+export const isReadDuringSilence = (facts: FactsView, member: string, ageSeconds: number): boolean =>
+  !(ageSeconds > (daemonsByMember(facts).get(member)?.unansweredSeconds ?? Number.POSITIVE_INFINITY));
+
+/**
+ * Members whose server runs, whether or not LXD answers there: its port refuses connections, its node_exporter or its
+ * Ceph monitor answers, an OVN tunnel to it works, or one of its instances passes a probe.
+ */
+const runningServers = oncePerView((facts): ReadonlySet<string> => {
+  const seenBy = <F extends object>(source: FactsOf<F>, list: (target: TargetFacts<F>) => readonly string[]) =>
+    facts
+      .of(source)
+      .filter(({ up }) => up)
+      .flatMap((target) => list(target).filter((member) => isReadDuringSilence(facts, member, target.ageSeconds)));
+  const refusing = facts.reachability(lxdFacts).filter(({ refuses }) => refuses);
+  const serving = knownList(facts, lxdFacts, 'instances')?.filter(({ isServing }) => isServing) ?? [];
+  return new Set([
+    ...refusing.map(({ target }) => target),
+    ...seenBy(nodeFacts, ({ target }) => [target]),
+    ...seenBy(cephFacts, ({ facts: { mons } }) =>
+      (mons?.mons ?? []).filter(({ reachable }) => reachable).map(({ member }) => member),
+    ),
+    ...seenBy(ovnFacts, ({ facts: { tunnels = [] } }) => tunnels.filter(({ up }) => up).map(({ peer }) => peer)),
+    ...serving.map(({ member }) => member),
+  ]);
+});
+
+export const showsSignsOfLife = (facts: FactsView, member: string): boolean =>
+  powerByMember(facts).get(member) !== false && runningServers(facts).has(member);
 
 /**
  * Whether the whole server of a known member seems to be down, and not only its LXD. False while no LXD target answers.
@@ -71,7 +95,7 @@ const membersWithRunningDaemons = oncePerView(
 export const isMemberDown = (facts: FactsView, member: string): boolean =>
   membersByName(facts).get(member)?.answers === false &&
   facts.of(lxdFacts).some(({ up }) => up) &&
-  (powerByMember(facts).get(member) === false || !membersWithRunningDaemons(facts).has(member));
+  !showsSignsOfLife(facts, member);
 
 /** LXD reports no state for the instances of an offline member. They keep running as long as their server does. */
 export function seemsToRun(facts: FactsView, { configUnknown, lastKnownState, member, state }: InstanceFacts): boolean {

@@ -36,6 +36,8 @@ export interface InstanceFacts {
   readonly isStopRequested?: true;
   /** The start or restart that has run for too long. model/instances/hanging-starts.ts adds it. */
   readonly hangingStart?: StartFacts;
+  /** Its member reports no state, but its probe passes. model/instances/serving.ts adds it. */
+  readonly isServing?: true;
   /** For one that no user has stopped: whether it has lasted, or has served a port. model/instances/established/ adds it. */
   readonly isExpected?: boolean;
   /** Set if it only has the power state of an imported backup or a restored snapshot. model/instances/established/ adds it. */

@@ -60,6 +60,7 @@ export function instanceStatus(page: Page, instance: InstanceFacts): Status {
   const thing = instanceThing(instance);
   const look = states.of(thing);
   if (look === 'unknown') return { look, word: lastSeen(page, 'instances') ?? 'unknown' };
+  if (instance.isServing && isFine(look)) return { look, word: 'passes its probe' };
   if (!hasKnownState(instance, viewCluster(facts))) return { look, word: 'down' };
   if (isFine(look) || !isRunning(instance)) return { look, word: instance.state };
   return { look, word: states.cutsOf(thing).length > 0 ? 'cut off' : 'has a fault' };

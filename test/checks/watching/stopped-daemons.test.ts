@@ -54,10 +54,10 @@ function watchCluster(names = ['m1', 'm2', 'm3']) {
 }
 
 test.each([
-  ['refuses', 'Check the Incus daemon on m2, where connections are refused'],
-  ['silent', 'Check the power and the console of m2'],
-] as const)('an offline member (%s) is urgent, with the advice: %s', (m2, action) => {
-  expect(watchCluster().read({ m2 })).toEqual({ state: 'broken', incidents: [['m2 is offline', action, true]] });
+  ['refuses', 'the Incus daemon on m2 is down', 'Check the Incus daemon on m2, where connections are refused'],
+  ['silent', 'm2 is offline', 'Check the power and the console of m2'],
+] as const)('an offline member (%s) is urgent: %s', (m2, text, action) => {
+  expect(watchCluster().read({ m2 })).toEqual({ state: 'broken', incidents: [[text, action, true]] });
 });
 
 test.each([

@@ -67,7 +67,7 @@ function judgeInstance(instance: InstanceFacts, states: States): Judgement {
   );
   if (stops.length > 0) return judgeFailure(stops);
   if (look === 'unknown') return { condition: 'unknown' };
-  if (!isRunning(instance))
+  if (!isRunning(instance) && !instance.isServing)
     return { condition: isInService(instance) && !isAllowedToStop(instance) ? 'unknown' : 'stopped' };
   return { condition: findings.some(({ ifConfirmed }) => ifConfirmed?.state === 'broken') ? 'unconfirmed' : 'up' };
 }
@@ -125,7 +125,7 @@ function listInstances({ findings, input, states }: Judged, earlier: readonly Av
   return view.instances.map((instance) => {
     const name = instanceName(instance);
     const judgement = judgeInstance(instance, states);
-    const isUnread = judgement.condition === 'unknown' || !hasKnownState(instance, view);
+    const isUnread = judgement.condition === 'unknown' || !(hasKnownState(instance, view) || instance.isServing);
     return isUnread && !judgement.faults ? unread(name) : { kind: 'instance', name, ...judgement };
   });
 }

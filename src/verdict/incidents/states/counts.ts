@@ -11,7 +11,7 @@ export interface InstanceCounts {
 }
 
 export function countInstances(instances: readonly InstanceFacts[], states: States): InstanceCounts {
-  const running = instances.filter(isRunning);
+  const running = instances.filter((instance) => isRunning(instance) || instance.isServing);
   const affected = states.hasFaults
     ? running.filter((instance) => states.of(instanceThing(instance)) === 'broken')
     : [];

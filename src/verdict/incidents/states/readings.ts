@@ -4,7 +4,12 @@ import type { FactsOf, FactsView } from '../../../engine/insight.ts';
 import { lacksWear, listDrives } from '../../../model/hardware/drives/drives.ts';
 import { currentList, knownList } from '../../../model/known-list.ts';
 import { nodesByMember } from '../../../model/members/hosts.ts';
-import { hostsByMember, membersByName, powerByMember } from '../../../model/members/index-of-members.ts';
+import {
+  hostsByMember,
+  membersByName,
+  powerByMember,
+  showsSignsOfLife,
+} from '../../../model/members/index-of-members.ts';
 import { type BridgeDnsCondition, bridgeDnsByServer } from '../../../model/network/bridge-dns.ts';
 import { linksAndBonds } from '../../../model/network/links.ts';
 import { backendsOf } from '../../../model/services/backends.ts';
@@ -113,7 +118,10 @@ export const listIdle = (facts: FactsView): readonly Thing[] => [
 export function readServer(facts: FactsView, name: string): { readonly look: Look; readonly word: string } {
   const [member, isPowered] = [membersByName(facts).get(name), powerByMember(facts).get(name)];
   if (isPowered === false) return { look: 'off', word: 'powered off' };
-  if (member?.status === 'offline') return { look: 'unknown', word: member.answers ? 'misses heartbeats' : 'offline' };
+  if (member?.status === 'offline') {
+    if (member.answers) return { look: 'unknown', word: 'misses heartbeats' };
+    return { look: 'unknown', word: showsSignsOfLife(facts, name) ? 'daemon is down' : 'offline' };
+  }
   if (member)
     return member.answers ? { look: 'ok', word: member.status } : { look: 'unknown', word: 'does not answer' };
   const runs = isPowered || nodesByMember(facts).get(name)?.up;

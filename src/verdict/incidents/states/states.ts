@@ -152,6 +152,7 @@ export class States {
     const instance = thing.kind === 'instance' ? instancesByName(facts).get(thing.keys.join('/')) : undefined;
     if (!instance && thing.kind === 'instance' && !viewCluster(facts).instances) return 'unknown';
     if (!instance) return this.#idle.has(thing.id) ? 'off' : 'ok';
+    if (instance.isServing) return 'ok';
     if (hasKnownState(instance, viewCluster(facts))) return isRunning(instance) ? 'ok' : 'off';
     return wasStopped(instance) ? 'off' : 'unknown';
   }
