@@ -17,7 +17,8 @@ export const listForwarded = ({ forwarding = [] }: Partial<FrrFacts>): Inventory
 /**
  * The address families for which other machines send traffic through the router. FRR also runs on route reflectors and
  * on hosts that announce their own address, so a router with a single neighbouring AS or OSPF link only counts once it
- * has had forwarding enabled.
+ * has had forwarding enabled. The role of a peer is no evidence, because `init` guesses one for the neighbour of such a
+ * host too.
  */
 export function routedFamilies(router: Partial<FrrFacts>, target: string, hasSeen: HasSeen): readonly Family[] {
   const { ospfAdjacentInterfaces = [], peers = [], vrrp = [] } = router;
@@ -26,12 +27,14 @@ export function routedFamilies(router: Partial<FrrFacts>, target: string, hasSee
     const exchanging = peers.filter(({ withRoutes }) =>
       directions.some((direction) => withRoutes?.[direction].includes(family)),
     );
-    if (exchanging.some(({ role }) => role === 'transit' || role === 'host')) return true;
-    const sides = new Set(exchanging.map(({ remoteAs }) => remoteAs)).size;
     const links = family === 'ipv4' ? ospfAdjacentInterfaces.length : 0;
-    return (
-      Math.max(sides, links) > (hasSeen({ source: frrFacts.source, target, kind: FORWARDED, name: family }) ? 0 : 1)
-    );
+    const internal = exchanging.filter(({ localAs, remoteAs }) => remoteAs === localAs);
+    const external = exchanging.filter((peer) => !internal.includes(peer));
+    // Internal sessions usually run over the OSPF links.
+    const sides =
+      new Set(external.map(({ remoteAs }) => remoteAs)).size + Math.max(links, Math.min(1, internal.length));
+    const hasForwarded = hasSeen({ source: frrFacts.source, target, kind: FORWARDED, name: family });
+    return sides >= (hasForwarded ? 1 : 2);
   });
 }
 
