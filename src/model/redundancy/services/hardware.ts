@@ -67,8 +67,8 @@ function countRequired(supplies: readonly PowerSupply[], watts: number): number 
 
 /**
  * Lists the fans with a reading. Unused fan headers have no reading, and many BMCs report a removed fan in the same
- * way. A fan works unless its speed is critical. Without a redundancy sensor, the loss of one fan is tolerated. Returns
- * nothing while the server is off. The fan of a power supply doesn't count, because it only cools that supply.
+ * way. A fan works unless its speed is critical. Returns nothing while the server is off. The fan of a power supply
+ * doesn't count, because it only cools that supply.
  */
 function listFans(
   { failedFans = [], fans = [], powerOn, redundancies = [] }: Partial<BmcFacts>,
@@ -87,9 +87,16 @@ function listFans(
     all.map((key) => !failedKeys.has(key)),
   );
   const current = units.filter(({ works }) => works).length;
-  const minimum = minimumFromSensors('fan', redundancies, current) ?? Math.max(1, all.length - 1);
-  return [{ of: { component: 'fan' }, units, minimum, needs: [thingOf('fan', owner)] }];
+  const minimum = minimumFromSensors('fan', redundancies, current);
+  const need = minimum === undefined ? guessNeededFans(all.length) : { minimum };
+  return [{ of: { component: 'fan' }, units, ...need, needs: [thingOf('fan', owner)] }];
 }
+
+/** Assumes one spare fan. A device that runs with fewer fans disproves that guess, so it has no outage. */
+export const guessNeededFans = (count: number): Pick<Service, 'minimum' | 'isServing'> => ({
+  minimum: Math.max(1, count - 1),
+  isServing: true,
+});
 
 /**
  * Returns the same key for all sensors of one fan: its speed, duty cycle and state, and each of its two rotors (`Fan1A

@@ -4,6 +4,7 @@ import { type CabledPort, findCabledPorts, rolesOf } from '../../network/cables/
 import { findCables } from '../../network/cables.ts';
 import type { Thing } from '../../things.ts';
 import { thingOf } from '../../things.ts';
+import { guessNeededFans } from './hardware.ts';
 import type { Component, Service, Survey } from './service.ts';
 import { unitsIn } from './service.ts';
 
@@ -64,7 +65,7 @@ function listComponents(
     return [...groups].map(([unit, group]): Service => {
       const name = unit && groups.size > 1 ? `${target} switch ${unit}` : target;
       const service = toService(kind === 'fan' ? 'fan' : 'psu', name, group.map(isWorking), thingOf(kind, target));
-      if (kind === 'fan') return { ...service, minimum: Math.max(1, group.length - 1) };
+      if (kind === 'fan') return { ...service, ...guessNeededFans(group.length) };
       const minimum = shares(group[0]?.unit) ? Math.max(1, sharing.length - 1) : 1;
       // A switch that takes part in its stack has power, possibly from an external supply.
       return { ...service, minimum, ...(working.length > 1 && { isServing: true }) };

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { watch } from '../../../verdict/assessing.ts';
 import { ledgerOf } from './ledger.ts';
 
 const working = { isPresent: true, hasFailed: false, isInputLost: false };
@@ -53,10 +54,23 @@ test.each([
   ['an empty fan header', fans('ok', 'ok', 'absent'), {}, [2, 2, 1, 1]],
   ['a fan with a warning still works', fans('ok', 'noncritical', 'ok'), {}, [3, 3, 2, 1]],
   ['one stands', fans('ok', 'nonrecoverable', 'ok'), {}, [2, 3, 2, 0]],
-  ['two stand', fans('ok', 'nonrecoverable', 'critical'), {}, [1, 3, 2, -1]],
+  ['two stand', fans('ok', 'nonrecoverable', 'critical'), {}, [1, 3, 1, 0]],
   ['a single one', fans('ok'), {}, [1, 1, 1, 0]],
 ])('fans: %s', (_name, list, more, line) => {
   expect(ledgerOf(bmc({ fans: list, powerOn: true, ...more }))).toEqual({ 'fan abydos': line });
+});
+
+test.each([
+  ['only a guess needs them', [], 'degraded'],
+  ['the BMC needs them', [{ sensor: 'Fan Redundancy', kind: 'fan', state: 'insufficient_resources' }], 'broken'],
+])('if two fans of five stand and %s, the state is not a guess', (_name, redundancies, state) => {
+  const list = fans('ok', 'ok', 'ok', 'critical', 'critical');
+  expect(watch()(bmc({ fans: list, powerOn: true, redundancies }), 5).state).toBe(state);
+});
+
+test('a switch that answers has enough fans', () => {
+  const components = ['ok', 'failed', 'failed'].map((health, i) => ({ kind: 'fan', name: `${i + 1}`, health }));
+  expect(ledgerOf({ switch: [{ target: 'sw', facts: { components } }] })).toMatchObject({ 'fan sw': [1, 3, 1, 0] });
 });
 
 test('a fan without a state works if it has a speed, and is unknown otherwise', () => {
