@@ -14,7 +14,7 @@ import { allAddressesOf, familyOf } from '../../model/routing/prefix.ts';
 import { idsOfUnusableRoutes } from '../../model/routing/unusable.ts';
 import { partOf, thingId, thingOf } from '../../model/things.ts';
 import { sessionThing } from '../../model/things-of-facts.ts';
-import { defaultRoutes, directions, frrFacts } from '../../sources/frr/facts.ts';
+import { defaultRoutes, directions, frrFacts, hasStaticDefault } from '../../sources/frr/facts.ts';
 import { allOf, type CheckInput, forEachTarget } from '../framework/check.ts';
 import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import { ifItLasts } from '../framework/delay-rules.ts';
@@ -107,6 +107,8 @@ function findEmptyDirections(input: CheckInput): readonly Fault[] {
   return [...groups.values()].flatMap((exchanges): Fault[] => {
     const lost = exchanges.find(({ isLost }) => isLost);
     if (!lost || exchanges.some(({ hasRoutes }) => hasRoutes)) return [];
+    const hasWayOut = input.facts.of(frrFacts).some(({ facts, up }) => up && hasStaticDefault(facts, lost.family));
+    if (hasWayOut && lost.direction === 'received' && lost.peer.vrf === 'default') return [];
     const routes = `${familyTitle(lost.family)} routes${lost.peer.vrf === 'default' ? '' : ` in VRF ${lost.peer.vrf}`}`;
     const text =
       lost.direction === 'received'

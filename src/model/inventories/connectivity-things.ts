@@ -5,6 +5,7 @@ import {
   type FrrFacts,
   type FrrPeer,
   hasFullTable,
+  hasStaticDefault,
   isProvider,
 } from '../../sources/frr/facts.ts';
 import { INSTANCE_ADDRESS } from '../../sources/lxd/facts.ts';
@@ -75,15 +76,18 @@ function listSessionRoutes(peers: readonly FrrPeer[], direction: Direction): Inv
   return toInventory(sessionRoutes[direction], working);
 }
 
-/** A table only needs routes from BGP if a peer sends some, and BGP does not prefer the router's own routes to all of them. */
-export function needsInstalledRoutes({ peers = [], routes }: Partial<FrrFacts>, vrf: string, family: string): boolean {
+/** A table only needs routes from BGP if a peer sends some, and the router does not prefer its own routes to all of them. */
+export function needsInstalledRoutes(router: Partial<FrrFacts>, vrf: string, family: string): boolean {
+  const { peers = [], routes } = router;
   const isOfFamily = (other: string) => other === family;
   if (!peers.some((peer) => peer.vrf === vrf && peer.withRoutes?.received.some(isOfFamily))) return false;
   if (vrf !== 'default' || !routes?.complete.some(isOfFamily)) return true;
+  const isReplaced = (prefix: string) => prefix === defaultRoutes[familyOf(prefix)] && hasStaticDefault(router, family);
   // A route whose next hop is unreachable has no best path, and is missing in the kernel too.
   return [...routes.paths].some(
     ([prefix, paths]) =>
       familyOf(prefix) === family &&
+      !isReplaced(prefix) &&
       paths.some(({ peer }) => peer !== '') &&
       !paths.some(({ best, peer }) => best && peer === ''),
   );
@@ -97,10 +101,13 @@ function listInstalled(router: Partial<FrrFacts>): Inventory {
   );
 }
 
-/** Whether a provider sends the default route, or the router has a full table. Undefined if the route was not read. */
+/**
+ * Whether a provider sends the default route, or the router has a static one or a full table. Undefined if the route
+ * was not read.
+ */
 export function hasDefaultRoute(router: Partial<FrrFacts>, family: Family): boolean | undefined {
   const { peers = [], routes } = router;
-  if (hasFullTable(router, family)) return true;
+  if (hasFullTable(router, family) || hasStaticDefault(router, family)) return true;
   const paths = routes?.paths.get(defaultRoutes[family]) ?? (routes?.complete.includes(family) ? [] : undefined);
   return paths?.some(({ peer, valid }) => valid && peers.some((other) => other.name === peer && isProvider(other)));
 }

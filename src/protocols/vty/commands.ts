@@ -96,6 +96,10 @@ export const showRouteSummary = (afi: Afi, vrf = 'default'): Command =>
 export const showAllRouteSummaries = (afi: Afi): Command =>
   command('zebra', `show ${ipKeyword(afi)} route vrf all summary json`, { since: [10, 1, 0] });
 
+/** Reply size: 1 KiB per protocol that has the route. Looks up exactly this prefix in zebra's default VRF. */
+export const showRoute = (prefix: string): Command =>
+  command('zebra', `show ${ipKeyword(afiOf(prefix))} route ${prefix} json`, { isOptional: true });
+
 /** The reply is plain text, with one line per VRF. */
 export const showVrfs: Command = command('zebra', 'show vrf');
 

@@ -27,8 +27,17 @@ export interface FrrFacts {
   /** One for each address family of each established session with a provider. */
   readonly advertisements: readonly FrrAdvertisement[];
   readonly forwarding: readonly FrrForwarding[];
-  /** Number of routes from BGP in each table of the kernel that was read. */
-  readonly installedRoutes: readonly { readonly vrf: string; readonly afi: Afi; readonly count: number }[];
+  /** One for each table of the kernel that was read. */
+  readonly installedRoutes: readonly FrrInstalledRoutes[];
+}
+
+export interface FrrInstalledRoutes {
+  readonly vrf: string;
+  readonly afi: Afi;
+  /** Number of routes from BGP. */
+  readonly count: number;
+  /** Set if the router uses a default route from staticd or from its operating system. Only read in the default VRF. */
+  readonly hasStaticDefault?: true;
 }
 
 export interface FrrForwarding {
@@ -104,6 +113,9 @@ const FULL_TABLE_ROUTES = 100_000;
 
 export const hasFullTable = ({ installedRoutes = [] }: Partial<FrrFacts>, family: Afi): boolean =>
   installedRoutes.some(({ afi, count, vrf }) => afi === family && vrf === 'default' && count >= FULL_TABLE_ROUTES);
+
+export const hasStaticDefault = ({ installedRoutes = [] }: Partial<FrrFacts>, family: string): boolean =>
+  installedRoutes.some((table) => table.afi === family && table.hasStaticDefault);
 
 export const isProvider = ({ role, vrf }: FrrPeer): boolean => role === 'transit' && vrf === 'default';
 

@@ -4,6 +4,7 @@ import { router } from '../../verdict/small-cluster.ts';
 
 const WELL = 'All is well.';
 const installed = (count: number) => ({ installedRoutes: [{ vrf: 'default', afi: 'ipv4', count }] });
+const staticDefault = { installedRoutes: [{ vrf: 'default', afi: 'ipv4', count: 0, hasStaticDefault: true }] };
 const table = (prefix: string, paths: readonly object[]) => ({
   routes: {
     complete: ['ipv4', 'ipv6'],
@@ -31,6 +32,7 @@ describe('the default route', () => {
   test.each([
     ['another router still receives it', from('192.0.2.1')],
     ['a full table has replaced it', { ...from(), ...installed(950_000) }],
+    ['a static one has replaced it', { ...from(), ...staticDefault }],
     ['another router has not been read', {}],
   ])('is no fault if %s', (_name, r2) => {
     expect(sentenceWith(from(), r2)).toBe(WELL);
@@ -40,6 +42,19 @@ describe('the default route', () => {
     expect(sentenceWith(from(), from(), { withRoutes: { received: [], advertised: ['ipv4'] } })).toBe(
       'Broken: no provider sends IPv4 routes, so the cluster does not reach the internet.',
     );
+  });
+
+  test.each([
+    ['receives', { received: [], advertised: ['ipv4'] }, /^Degraded: /],
+    ['advertises', { received: ['ipv4'], advertised: [] }, /^Broken: no router advertises/],
+  ])('that is static only helps with the way out, if no router %s routes', (_name, withRoutes, sentence) => {
+    expect(sentenceWith(from(), { ...from(), ...staticDefault }, { withRoutes })).toMatch(sentence);
+  });
+
+  test('need not be installed if the router prefers a static one', () => {
+    const pass = watch();
+    pass({ frr: [router('r1', {}, { ...from('192.0.2.1'), ...installed(1) })] });
+    expect(pass({ frr: [router('r1', {}, { ...from('192.0.2.1'), ...staticDefault })] }, 3).sentence).toBe(WELL);
   });
 });
 

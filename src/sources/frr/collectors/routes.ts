@@ -3,8 +3,9 @@ import { emitValues, gauge } from '../../../engine/metric.ts';
 import { textIn } from '../../../protocols/json.ts';
 import { type Afi, afis, showAllRouteSummaries, showRouteSummary, showVrfs } from '../../../protocols/vty/commands.ts';
 import { countIn, readList, readObject } from '../../../protocols/vty/json.ts';
-import type { FrrFacts } from '../facts.ts';
+import type { FrrInstalledRoutes } from '../facts.ts';
 import type { FrrCollector, RouterClient } from '../router/client.ts';
+import { isStaticProtocol, readStaticDefault } from '../router/static-default.ts';
 import { frrExporterGauge } from './labels.ts';
 import { readItem } from './read-part.ts';
 
@@ -34,7 +35,7 @@ export const routes: FrrCollector = {
   entryKeys: { installedRoutes: ['vrf', 'afi'] },
   async collect({ client, signal, emit, reportItemError }) {
     if (!(await client.router.isEnabled('zebra', signal))) return undefined;
-    const installedRoutes: FrrFacts['installedRoutes'][number][] = [];
+    const installedRoutes: FrrInstalledRoutes[] = [];
     for (const afi of afis) {
       const tables = await readItem(afi, reportItemError, () => listTables(client, afi, signal));
       for (const [vrf, read] of tables ?? []) {
@@ -44,7 +45,13 @@ export const routes: FrrCollector = {
         emitValues(emit, tableMetrics, labels, table);
         for (const counts of table.protocols)
           emitValues(emit, protocolMetrics, merge(labels, { route_type: counts.protocol }), counts);
-        installedRoutes.push({ vrf, afi, count: countBgpRoutes(table) });
+        const installed = { vrf, afi, count: countBgpRoutes(table) };
+        const readDefault = () => readStaticDefault(client.router, afi, signal);
+        const hasStaticDefault =
+          vrf === 'default' &&
+          hasStaticRoutes(table) &&
+          (await readItem(`${afi} default route`, reportItemError, readDefault));
+        installedRoutes.push(hasStaticDefault ? { ...installed, hasStaticDefault } : installed);
       }
     }
     return { installedRoutes };
@@ -53,6 +60,9 @@ export const routes: FrrCollector = {
 
 const countBgpRoutes = ({ protocols }: RouteSummary): number =>
   protocols.reduce((sum, { fib = 0, protocol }) => (/^[ei]?bgp$/.test(protocol) ? sum + fib : sum), 0);
+
+const hasStaticRoutes = ({ protocols }: RouteSummary): boolean =>
+  protocols.some(({ fib = 0, protocol }) => fib > 0 && isStaticProtocol(protocol));
 
 /** Routes of a VRF and address family in zebra's table. */
 type RouteSummary = ReturnType<typeof parseRouteSummary>;
