@@ -69,10 +69,25 @@ describe('each byte counts once', () => {
     ['a striped array', { md0: 100, sda: 50, sdb: 50 }, 100],
     ['an idle array beside two disks', { md0: 0, sda: 70, sdb: 30 }, 100],
     ['only mapped devices', { 'dm-4': 100, 'dm-1': 100 }, 100],
-    ['no device, as on ZFS', {}, undefined],
+    ['no device', {}, undefined],
+    ['only swap in memory', { zram0: 50 }, undefined],
+    ['only idle devices', { loop3: 0, sda: 0 }, undefined],
   ])('disk I/O with %s', (_, devices, bytes) => {
     const facts = measure(fromZero('disk', devices)).at(-1);
     expect([facts?.readBytes, facts?.writtenBytes]).toEqual([bytes, bytes]);
+  });
+
+  test.each([
+    ['container', '/', 'zfs', undefined],
+    ['container', '/', 'ext4', 100],
+    ['container', '/data', 'zfs', 100],
+    ['virtual-machine', '/', 'zfs', 100],
+  ])('disk I/O of a %s with %s on %s is %s', (type, mountpoint, fstype, bytes) => {
+    const labels = `device="",fstype="${fstype}",mountpoint="${mountpoint}",name="c",project="p",type="${type}"`;
+    const filesystem = `# TYPE incus_filesystem_size_bytes gauge\nincus_filesystem_size_bytes{${labels}} 1e9\n`;
+    // The last page lacks the file system.
+    const pages = [pageOf('disk', { sda: 1 }) + filesystem, pageOf('disk', { sda: 101 })];
+    expect(measure(pages).at(-1)).toMatchObject({ readBytes: bytes, writtenBytes: bytes });
   });
 
   test('also if LXD 5.0.2 prints each sample twice', () => {

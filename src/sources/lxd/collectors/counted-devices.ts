@@ -38,6 +38,10 @@ const raidArray = /^md[\d_]/;
 /** Whether `countDiskBytes` needs the device, even if the instance has real disks. */
 export const isCountedDisk = (device: string): boolean => !neverCounted.test(device) && !stacked.test(device);
 
+/** The server also lists devices that the instance has never used. Their zeros don't show that its I/O is counted. */
+export const hasCountedBytes = (counters: Readings): boolean =>
+  counters.entries().some(([device, bytes]) => bytes > 0 && !neverCounted.test(device));
+
 /** The bytes that an instance has read or written, from the increase of each of its block devices. */
 export function countDiskBytes(increases: Readings): number {
   const disks: number[] = [];

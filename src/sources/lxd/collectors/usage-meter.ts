@@ -1,7 +1,7 @@
 import { type Readings, SteadyCounter } from '../../../engine/steady-counter.ts';
 import type { Instance } from '../../../protocols/lxd/api.ts';
 import type { UsageFacts } from '../instance-facts.ts';
-import { countDiskBytes, selectNics } from './counted-devices.ts';
+import { countDiskBytes, hasCountedBytes, selectNics } from './counted-devices.ts';
 import type { UsageReadings } from './usage-readings.ts';
 
 /** Turns the counters of one instance's CPUs and devices into one counter per quantity. */
@@ -14,6 +14,8 @@ class InstanceMeter {
   readonly #read = new SteadyCounter();
   readonly #written = new SteadyCounter();
   #isFromQemu = false;
+  /** Stays set, because the server omits the file systems that it fails to read. */
+  #isOnZfs = false;
 
   update(readings: UsageReadings, instance: Instance | undefined): UsageFacts {
     const { cpu, isFromQemu, memoryBytes, name, project, read, received, sent, written } = readings;
@@ -31,6 +33,8 @@ class InstanceMeter {
     this.#sent.update(sent, countNicBytes);
     this.#read.update(read, countDiskBytes);
     this.#written.update(written, countDiskBytes);
+    this.#isOnZfs ||= readings.isOnZfs;
+    const isIoCounted = !this.#isOnZfs && (hasCountedBytes(read) || hasCountedBytes(written));
     return {
       project,
       name,
@@ -38,8 +42,8 @@ class InstanceMeter {
       cpuSeconds: cpu.size > 0 && !isFromQemu ? this.#cpu.total : undefined,
       receivedBytes: nics.length > 0 ? this.#received.total : undefined,
       sentBytes: nics.length > 0 ? this.#sent.total : undefined,
-      readBytes: read.size > 0 ? this.#read.total : undefined,
-      writtenBytes: written.size > 0 ? this.#written.total : undefined,
+      readBytes: isIoCounted && read.size > 0 ? this.#read.total : undefined,
+      writtenBytes: isIoCounted && written.size > 0 ? this.#written.total : undefined,
     };
   }
 }

@@ -10,6 +10,8 @@ export interface UsageReadings {
   readonly name: string;
   /** True for a virtual machine whose agent has not answered. */
   readonly isFromQemu: boolean;
+  /** True for a container whose root disk is a ZFS dataset. The kernel does not count its I/O. */
+  isOnZfs: boolean;
   memoryBytes: number | undefined;
   readonly cpu: Map<string, number>;
   readonly received: Map<string, number>;
@@ -52,6 +54,7 @@ export function readUsage(
   for (const [quantity, family] of deviceFamilies)
     for (const { labels, value } of readFamily(text, metricPrefix + family))
       readingsOf(labels.get('project'), labels.get('name'))?.[quantity].set(labels.get('device') ?? '', value);
+  markContainersOnZfs(usage, text, metricPrefix);
 
   for (const { bytes, name, project } of memory) (readingsOf(project, name) as UsageReadings).memoryBytes = bytes;
   const withoutMemory = [...usage].filter(
@@ -62,6 +65,15 @@ export function readUsage(
     for (const [id, readings] of withoutMemory) readings.memoryBytes = unavailable.get(id);
   }
   return usage;
+}
+
+/** Unlike the driver of the pool, the file system also shows a dir pool on ZFS, and spares a ZFS block volume. */
+function markContainersOnZfs(usage: ReadonlyMap<string, UsageReadings>, text: Buffer, metricPrefix: string): void {
+  for (const { labels } of readFamily(text, `${metricPrefix}filesystem_size_bytes`)) {
+    if (labels.get('fstype') !== 'zfs' || labels.get('mountpoint') !== '/') continue;
+    const readings = usage.get(`${labels.get('project')}/${labels.get('name')}`);
+    if (readings) readings.isOnZfs = labels.get('type') === 'container';
+  }
 }
 
 /** A total with a missing summand is unknown. */
@@ -78,6 +90,7 @@ const emptyReadings = (project: string, name: string, isFromQemu: boolean): Usag
   project,
   name,
   isFromQemu,
+  isOnZfs: false,
   memoryBytes: undefined,
   cpu: new Map(),
   received: new Map(),
