@@ -1,9 +1,8 @@
-import { type DatedFinding, plural } from '../checks/framework/finding.ts';
+import { plural } from '../checks/framework/finding.ts';
 import { forwardedMembers } from '../checks/watching/silent-servers.ts';
 import type { FactsView } from '../engine/insight.ts';
 import { viewCluster } from '../model/cluster-view.ts';
 import { knownList } from '../model/known-list.ts';
-import { isStranger } from '../model/members/hosts.ts';
 import { type KnownMember, membersByName } from '../model/members/index-of-members.ts';
 import { reportedPhase } from '../model/members/maintenance.ts';
 import { oncePerView } from '../model/once-per-view.ts';
@@ -63,20 +62,6 @@ function judgeMember(facts: FactsView, member: KnownMember): Unsettled | undefin
   if (answers || isOff(facts, name)) return undefined;
   const remedy = 'wait until it answers, or until the cluster reports it as offline';
   return { name, outcome: unknown({ ...common, check: 'MemberSilent', text: `${name} does not answer`, remedy }) };
-}
-
-/**
- * A daemon does not start without its database, and does not vote even while it is listed as online. A read-only disk
- * may fail its check at the boot.
- */
-export function judgeDisks({ facts, member }: Reboot, findings: readonly DatedFinding[]): readonly Outcome[] {
-  const prevents = ({ acceptedUntilMs, blocksDatabase, check, member: owner = '' }: DatedFinding) =>
-    (blocksDatabase && !isStranger(facts, owner)) ||
-    (check === 'HostDiskReadOnly' && owner === member && acceptedUntilMs === undefined);
-  return findings.filter(prevents).map(({ check, state, text, thing }) => {
-    const remedy = check === 'HostDiskReadOnly' ? 'repair it, with access to the console' : 'make room on it';
-    return (state === 'unknown' ? unknown : already)({ check, thing, text, remedy });
-  });
 }
 
 const knownOperations = oncePerView((facts) => knownList(facts, lxdFacts, 'operations'));

@@ -13,7 +13,7 @@ import { judgeFreshness, prepareCoverage } from './coverage.ts';
 import { identify } from './identity.ts';
 import { prepareInstances, refuseEphemeral, warnOfEphemeral } from './instances.ts';
 import { prepareServices } from './judge-services.ts';
-import { judgeDisks, judgeMembers, listOperations } from './members.ts';
+import { judgeMembers, listOperations } from './members.ts';
 import { judgePaths } from './network.ts';
 import { judgeSettings, listUnread } from './outdated.ts';
 import { judgePools } from './pools.ts';
@@ -21,6 +21,7 @@ import { judgeOvnMembers } from './quorums.ts';
 import type { Cluster } from './reboot.ts';
 import { isHostDown, type Judge, planReboot, type Reboot } from './reboot.ts';
 import { holds, type Note, type Preflight, type Reason } from './result.ts';
+import { prepareDisks } from './system-disks.ts';
 
 export type { Preflight } from './result.ts';
 
@@ -46,13 +47,13 @@ export function preparePreflight(input: CheckInput, options: PreflightOptions = 
   const unrequestedStops = (knownInstances(input.facts) ?? [])
     .filter((instance) => hasFailed(instance) || instance.stopReason === 'maintenance')
     .map((instance) => instanceThing(instance).id);
-  const ofDisks = findings.filter(({ subject }) => subject.kind === 'disk');
+  const judgeDisks = prepareDisks(input, findings);
   return (member) => {
     const reboot = planReboot(input, member);
     const outcomes = [
       ...ofSettings,
       ...judgeReboot(reboot).filter((outcome) => !('reason' in outcome && unread.has(outcome.reason.thing))),
-      ...judgeDisks(reboot, ofDisks),
+      ...judgeDisks(reboot),
       ...judgeFreshness(options.freshnessFailures ?? new Map()),
     ];
     const reasons = outcomes

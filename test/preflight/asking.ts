@@ -3,6 +3,7 @@ import { allFindingsOf, computeVerdict } from '../../src/verdict/incidents/verdi
 import type { GivenInput } from '../checks/judging.ts';
 import { inputOf } from '../checks/judging.ts';
 import type { ObservedCluster, ObservedTarget } from '../insights/targets.ts';
+import { disk } from '../sources/node/hosts.ts';
 
 export function ask(observed: ObservedCluster, name = 'a', given: GivenInput = {}): Preflight {
   const input = inputOf(observed, given);
@@ -14,6 +15,9 @@ export const texts = ({ answer, reasons }: Preflight) => [answer, ...reasons.map
 
 export const names = ['a', 'b', 'c'];
 export const GiB = 2 ** 30;
+
+/** node_exporter on each member, without which every answer has a note about the system disks. */
+export const node = names.map((target) => ({ target, facts: { hostFilesystems: [disk()] } }));
 
 export const member = (name: string, more: object = {}) => ({
   name,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { ask, ceph, health, instance, lxd, member, monitors, names, osd, pinned, pool, texts } from './asking.ts';
+import { ask, ceph, health, instance, lxd, member, monitors, names, node, osd, pinned, pool, texts } from './asking.ts';
 
 const askCeph = (facts: object, name = 'a') => ask({ lxd: lxd(), ceph: ceph(facts) }, name);
 
@@ -135,7 +135,7 @@ describe('daemons in instances', () => {
   const inInstances = (create: typeof instance, layout: object, mons = monitors(['mon1', 'mon2', 'mon3'])) => {
     const instances = names.flatMap((on, index) => [create(`osd-${on}`, on), create(`mon${index + 1}`, on)]);
     const osds = names.map((on, index) => osd(index, `osd-${on}`));
-    return ask({ lxd: lxd({ instances }), ceph: ceph({ osds, mons, pools: [pool(layout)] }) });
+    return ask({ node, lxd: lxd({ instances }), ceph: ceph({ osds, mons, pools: [pool(layout)] }) });
   };
 
   test('stop with their member', () => {

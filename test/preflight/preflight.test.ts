@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { listLayers } from '../../src/model/watching/layers.ts';
 import { targetsOf } from '../checks/judging.ts';
 import { type ObservedCluster, viewOf } from '../insights/targets.ts';
-import { ask, ceph, host, instance, lxd, member, monitors, names, osd, pinned, pool, texts } from './asking.ts';
+import { ask, ceph, host, instance, lxd, member, monitors, names, node, osd, pinned, pool, texts } from './asking.ts';
 
 test('a yes lists its conditions with their numbers, and what belongs to the member', () => {
-  expect(ask({ lxd: lxd({ instances: [instance('www', 'a')] }), ceph: ceph() })).toEqual({
+  expect(ask({ node, lxd: lxd({ instances: [instance('www', 'a')] }), ceph: ceph() })).toEqual({
     member: 'a',
     answer: 'yes',
     reasons: [],
@@ -43,16 +43,16 @@ test('the order of things does not matter', async () => {
 
 describe('notes', () => {
   test('a fault that the reboot cannot make worse', () => {
-    const { answer, notes } = ask({ lxd: lxd({ instances: [instance('game', 'b', { state: 'stopped' })] }) });
+    const { answer, notes } = ask({ node, lxd: lxd({ instances: [instance('game', 'b', { state: 'stopped' })] }) });
     expect([answer, notes]).toMatchObject(['yes', [{ check: 'InstanceDown', thing: 'instance.p.game' }]]);
   });
 
   test('the running operations of the member', () => {
     const operations = names.map((name) => ({ member: name, description: `Backup on ${name}`, startedAt: -120 }));
-    const { answer, notes } = ask({ lxd: lxd({ operations }) });
+    const { answer, notes } = ask({ node, lxd: lxd({ operations }) });
     const text = 'the operation "Backup on a" has been running on a for 2 minutes';
     expect([answer, notes]).toEqual(['yes', [{ text }]]);
-    expect(ask({ lxd: lxd({ operations: undefined }) }).notes).toEqual([
+    expect(ask({ node, lxd: lxd({ operations: undefined }) }).notes).toEqual([
       { text: 'the running operations are unknown' },
     ]);
   });
@@ -169,7 +169,7 @@ describe('what is not read', () => {
   });
 
   test.each(['ceph', 'linstor'] as const)('the layer %s, unless it is declared', (layer) => {
-    const observed = { lxd: lxd({ pools: [{ name: 'remote', driver: layer, shared: true }] }) };
+    const observed = { node, lxd: lxd({ pools: [{ name: 'remote', driver: layer, shared: true }] }) };
     const { answer, reasons } = ask(observed);
     expect([answer, reasons[0]?.remedy]).toEqual(['unknown', expect.stringContaining(`${layer} to not_monitored`)]);
     const layers = listLayers(viewOf(observed), { sources: ['lxd'], notMonitored: [layer] });

@@ -3,7 +3,7 @@ import { preparePreflight } from '../../src/preflight/preflight.ts';
 import type { GivenInput } from '../checks/judging.ts';
 import { inputOf } from '../checks/judging.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
-import { host, instance, lxd, names, pinned, texts } from './asking.ts';
+import { host, instance, lxd, names, node, pinned, texts } from './asking.ts';
 
 const ask = (observed: ObservedCluster, given: GivenInput = {}) => preparePreflight(inputOf(observed, given))('a');
 
@@ -23,7 +23,7 @@ describe('routers', () => {
     expect(reasons).toMatchObject([
       { text: 'the cluster would have 0 of 1 routers, and needs 1', remedy: expect.stringContaining('let s1 move') },
     ]);
-    expect(ask({ lxd: lxd({ instances: [instance('s1', 'a')] }), frr: routers({}) })).toMatchObject({
+    expect(ask({ node, lxd: lxd({ instances: [instance('s1', 'a')] }), frr: routers({}) })).toMatchObject({
       answer: 'yes',
       notes: [{ text: 'the cluster may pause during the move of s1' }],
     });

@@ -7,8 +7,9 @@ import {
   isSystemDisk,
   SYSTEM_MOUNTPOINTS,
   sharesSpace,
+  wasWritable,
 } from '../../model/members/hosts.ts';
-import { type FilesystemFacts, type NodeFacts, nodeFacts, WRITABLE_DISK } from '../../sources/node/facts.ts';
+import type { FilesystemFacts, NodeFacts } from '../../sources/node/facts.ts';
 import type { CheckInput, Find } from '../framework/check.ts';
 import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import type { Fault } from '../framework/finding.ts';
@@ -26,10 +27,10 @@ const forEachSystemDisk =
 
 /** Reports the first mount point of the disks that share their space, such as subvolumes of btrfs. */
 function findOnHost(node: TargetFacts<NodeFacts>, describe: Describe, input: CheckInput): readonly Fault[] {
-  const { facts, source = nodeFacts.source, target: member } = node;
-  const wasWritable = ({ isReadOnly, mountpoint: name }: FilesystemFacts) =>
-    !isReadOnly || input.hasSeen({ source, target: member, kind: WRITABLE_DISK, name });
-  const disks = (facts.hostFilesystems ?? []).filter((disk) => isSystemDisk(disk) && wasWritable(disk));
+  const { facts, target: member } = node;
+  const disks = (facts.hostFilesystems ?? []).filter(
+    (disk) => isSystemDisk(disk) && wasWritable(node, disk, input.hasSeen),
+  );
   const reported: FilesystemFacts[] = [];
   const faults: Fault[] = [];
   for (const disk of disks.sort((a, b) => (a.mountpoint < b.mountpoint ? -1 : 1))) {

@@ -1,6 +1,6 @@
-import { completeFacts, type FactsView, type TargetFacts } from '../../engine/insight.ts';
+import { completeFacts, type FactsView, type HasSeen, type TargetFacts } from '../../engine/insight.ts';
 import { type HostFacts, lxdFacts } from '../../sources/lxd/facts.ts';
-import { type FilesystemFacts, type NodeFacts, nodeFacts } from '../../sources/node/facts.ts';
+import { type FilesystemFacts, type NodeFacts, nodeFacts, WRITABLE_DISK } from '../../sources/node/facts.ts';
 import { oncePerView } from '../once-per-view.ts';
 import { type Thing, thingOf } from '../things.ts';
 import { hostsByMember, membersByName } from './index-of-members.ts';
@@ -97,18 +97,26 @@ const MIN_INODES = 16;
 export const hasSpace = ({ availableBytes, freeInodes, inodes }: FilesystemFacts): boolean =>
   availableBytes >= MIN_BYTES && (inodes === 0 || freeInodes >= MIN_INODES);
 
-/**
- * The mount ids of the file system that holds a member's database, if it is full or read-only. Empty while the host
- * doesn't answer.
- */
-export function blockedDatabaseDisks(facts: FactsView, member: string): readonly string[] {
+/** A sandboxed node_exporter sees a healthy disk as read-only, so a disk only counts if it is or was writable. */
+export const wasWritable = (node: TargetFacts<NodeFacts>, disk: FilesystemFacts, hasSeen: HasSeen): boolean =>
+  !disk.isReadOnly ||
+  hasSeen({ source: node.source ?? nodeFacts.source, target: node.target, kind: WRITABLE_DISK, name: disk.mountpoint });
+
+/** The file system that holds a member's database, if it is full or read-only. Undefined while the host doesn't answer. */
+export function blockedDatabaseDisk(facts: FactsView, member: string): FilesystemFacts | undefined {
   const node = nodesByMember(facts).get(member);
   const folders = databaseFolders[facts.reachability({ source: 'incus' }).length > 0 ? 'incus' : 'lxd'];
-  const disks = (node?.up && node.facts.hostFilesystems) || [];
-  const [disk] = disks
+  const [disk] = ((node?.up && node.facts.hostFilesystems) || [])
     .filter(({ mountpoint }) => mountpoint === '/' || folders.some((folder) => folder.startsWith(`${mountpoint}/`)))
     .sort((a, b) => b.mountpoint.length - a.mountpoint.length);
-  if (!disk || (!disk.isReadOnly && hasSpace(disk))) return [];
+  return disk && (disk.isReadOnly || !hasSpace(disk)) ? disk : undefined;
+}
+
+/** The ids of all mounts of `blockedDatabaseDisk`. */
+export function blockedDatabaseDisks(facts: FactsView, member: string): readonly string[] {
+  const disk = blockedDatabaseDisk(facts, member);
+  if (!disk) return [];
+  const disks = nodesByMember(facts).get(member)?.facts.hostFilesystems ?? [];
   const mounts = disks.filter((other) => sharesSpace(disk, other) && (other.isReadOnly || !hasSpace(disk)));
   return mounts.map(({ mountpoint }) => filesystemThing(member, mountpoint).id);
 }

@@ -41,8 +41,9 @@ test('a yes reads the sources that it needs again, and a no reads nothing', asyn
   const { answer, notes } = await askAfterRead(app, 'abydos');
   expect(answer).toBe('yes');
   expect(notes).toContainEqual(expect.objectContaining({ check: 'CertificateExpiring' }));
+  expect(notes).toContainEqual({ text: expect.stringMatching(/^the system disks of .* are not verified/) });
   // The backups of the demo add a note at some times of the day.
-  expect(notes.filter(({ text }) => !text.includes('Backing up instance'))).toHaveLength(2);
+  expect(notes.filter(({ text }) => !text.includes('Backing up instance'))).toHaveLength(3);
   expect(sourcesReadSince(app, first).toSorted()).toEqual(['ceph', 'lxd']);
 
   state.faults.downOsds.add(4);
