@@ -423,13 +423,12 @@ groups:
         keep_firing_for: 3m
         labels: { severity: warning, component: instances, absent: "{{ $labels.member }}", scope: member }
         annotations:
-          summary: '{{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} ({{ . }}){{ end }}{{ end }} is down'
+          summary: "{{ $labels.name }}{{ with $labels.project }}{{ if ne . \"default\" }} ({{ . }}){{ end }}{{ end }} is {{ if printf \"rackwatch_alert_diagnosis_info{alert='InstanceDown', cluster=%q, project=%q, name=%q, hint=~'It is frozen.*'}\" $labels.cluster $labels.project $labels.name | query }}frozen{{ else }}down{{ end }}"
           description: >-
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InstanceDown', cluster=%q, project=%q, name=%q})" $labels.cluster $labels.project $labels.name | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
-            {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} in project {{ . }}{{ end }}{{ end }} on {{ $labels.member }} should run, but does not. If it has crashed, read its
-            console log before a start erases it: lxc (or incus) console {{ $labels.name }} --show-log{{ with $labels.project }}{{ if ne . "default" }} --project {{ . }}{{ end }}{{ end }}. For a
-            failed start, or a virtual machine on LXD, use info instead of console.
+            {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} in project {{ . }}{{ end }}{{ end }} on {{ $labels.member }} should run, but does not.
+            {{ if printf "rackwatch_alert_diagnosis_info{alert='InstanceDown', cluster=%q, project=%q, name=%q, hint=~'It is frozen.*'}" $labels.cluster $labels.project $labels.name | query }}Unless a copy or a snapshot is running, resume it: lxc (or incus) start {{ $labels.name }}{{ with $labels.project }}{{ if ne . "default" }} --project {{ . }}{{ end }}{{ end }}{{ else }}If it has crashed, read its console log before a start erases it: lxc (or incus) console {{ $labels.name }} --show-log{{ with $labels.project }}{{ if ne . "default" }} --project {{ . }}{{ end }}{{ end }}. For a failed start, or a virtual machine on LXD, use info instead of console.{{ end }}
           runbook_url: /runbooks/InstanceDown.md
           dashboard_url: /d/rackwatch-instance
           dashboard_panel: "17375" # Expected state

@@ -15,9 +15,10 @@ const logPattern = (instance: InstanceFacts | undefined, input: CheckInput): str
 export const commandToShowLog = choosePattern((finding, input) => logPattern(instanceOf(finding, input), input));
 
 /** A start erases the console log, which may be the only record of why the instance crashed. */
-export const commandToStart = choosePattern(
-  (finding, input) => `${logPattern(instanceOf(finding, input), input)}; lxc start NAME`,
-);
+export const commandToStart = choosePattern((finding, input) => {
+  const instance = instanceOf(finding, input);
+  return instance?.state === 'frozen' ? 'lxc start NAME' : `${logPattern(instance, input)}; lxc start NAME`;
+});
 
 /** Moving a running instance is a live migration, which most instances don't support. */
 export const commandToMoveBack = choosePattern((finding, input) => {

@@ -26,6 +26,7 @@ import { isAbsence, ofMember } from '../framework/finding.ts';
 import { fromHistory, heldAs, heldLxd } from '../framework/recordings.ts';
 import { delay, promql, template } from '../framework/template.ts';
 import { commandToMoveBack, commandToStart } from './commands.ts';
+import { ifFrozen } from './frozen.ts';
 import { findDownInstances, instanceFields, pluralStopHints, quoteLastFailure, whileItMayRestart } from './stopped.ts';
 import { instanceStopUnexplained } from './unexplained-stops.ts';
 
@@ -38,6 +39,10 @@ const downInstances: SelectFindings = (findings) => {
   );
   return findings.filter(({ check, member = '' }) => check === 'InstanceDown' && !absent.has(member));
 };
+
+const adviceIfFrozen = template`Unless a copy or a snapshot is running, resume it: lxc (or incus) start {{ $labels.name }}${projectOption}`;
+
+const adviceIfStopped = template`If it has crashed, read its console log before a start erases it: lxc (or incus) console {{ $labels.name }} --show-log${projectOption}. For a failed start, or a virtual machine on LXD, use info instead of console.`;
 
 const instanceDown = defineFault({
   name: 'InstanceDown',
@@ -65,11 +70,10 @@ const instanceDown = defineFault({
     thingLabels: ['project', 'name'],
     otherLabels: ['member'],
     firesFor: downInstances,
-    summary: template`{{ $labels.name }}${projectSuffix} is down`,
+    summary: template`{{ $labels.name }}${projectSuffix} is ${ifFrozen('frozen', 'down')}`,
     description: template`
-      {{ $labels.name }}${inProject} on {{ $labels.member }} should run, but does not. If it has crashed, read its
-      console log before a start erases it: lxc (or incus) console {{ $labels.name }} --show-log${projectOption}. For a
-      failed start, or a virtual machine on LXD, use info instead of console.
+      {{ $labels.name }}${inProject} on {{ $labels.member }} should run, but does not.
+      ${ifFrozen(adviceIfFrozen, adviceIfStopped)}
     `,
     dashboard: ['rackwatch-instance', 'Expected state'],
   },

@@ -18,6 +18,7 @@ import type { CheckContext, WatchedTarget } from '../framework/check.ts';
 import type { DelayRule } from '../framework/delay-rules.ts';
 import { dependingOn, type Fault } from '../framework/finding.ts';
 import { findEarlierFaults } from '../members/earlier-faults.ts';
+import { copyHints, describeFrozen } from './frozen.ts';
 import { networkIds } from './port-faults.ts';
 
 export const instanceFields = (instance: InstanceFacts) => ({
@@ -83,7 +84,7 @@ export function findDownInstances(context: CheckContext): readonly Fault[] {
           text: `${name} is down`,
           plural: 'instances are down',
           mayBeRequested: mayBeRequested(instance, isKnown),
-          ...describeReason(instance, isKnown),
+          ...describeReason(instance, isKnown, facts),
           ...quoteLastFailure(instance, facts),
           ...lostService,
         },
@@ -125,12 +126,13 @@ const hints = {
     'With boot.autostart=false, it does not start with its server',
     'With boot.autostart=false, they do not start with their server',
   ],
+  frozen: copyHints,
   error: ['Its processes may still run', 'Their processes may still run'],
 } as const;
 
 export const pluralStopHints: ReadonlyMap<string, string> = new Map<string, string>(Object.values(hints));
 
-function describeReason(instance: InstanceFacts, isKnown: boolean): Partial<Fault> {
+function describeReason(instance: InstanceFacts, isKnown: boolean, facts: FactsView): Partial<Fault> {
   const { autostart, hangingStart, lastPowerRunning, startError, state, stopReason } = instance;
   const name = instanceName(instance);
   if (hangingStart)
@@ -139,13 +141,12 @@ function describeReason(instance: InstanceFacts, isKnown: boolean): Partial<Faul
       hint: `The operation "${hangingStart.description}" has not ended`,
       possibleCauses: [thingId('operation', hangingStart.member, hangingStart.description)],
     };
+  if (state === 'frozen') return describeFrozen(instance, facts);
   if (startError !== undefined) return { hint: hints.failedStart[0] };
   if (hasEndedByItself(instance)) return { hint: hints.crash[0] };
   if (instance.isLeftStopped) return { hint: hints.leftStopped[0] };
   if (stopReason === 'maintenance') return { hint: hints.maintenance[0] };
-  if (stopReason === 'pause') return { text: `${name} was paused, and is frozen`, plural: 'instances were paused' };
   if (instance.isMissedByProbe && state === 'stopped') return { hint: hints.probed[0] };
-  if (state === 'frozen') return { text: `${name} is frozen`, plural: 'instances are frozen' };
   if (state === 'stopped' && lastPowerRunning && autostart === false) return { hint: hints.noAutostart[0] };
   if (state !== 'error' || !isKnown) return {};
   return {

@@ -15,6 +15,8 @@ export interface LimitFacts {
   readonly listsAllOperations: boolean;
   /** The running operations that start or restart an instance. */
   readonly starts: readonly StartFacts[];
+  /** The running operations that copy an instance, and so may freeze it. */
+  readonly copyOperations: readonly Pick<StartFacts, 'instance' | 'description'>[];
   /** Unresolved and unacknowledged warnings of the server by type. */
   readonly warnings: readonly {
     readonly member: string;

@@ -2,6 +2,7 @@ import { expect } from 'vitest';
 import type { FaultName } from '../../../src/engine/fault-names.ts';
 import { instancesByName } from '../../../src/model/instances/index-of-instances.ts';
 import { thingOf } from '../../../src/model/things.ts';
+import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import { until } from '../../support/labs/lab.ts';
 import type { Cards, CommandCase } from './case.ts';
 import type { ServerLab } from './servers.ts';
@@ -51,6 +52,33 @@ const crashCase = (fault: FaultName, expectation: string, collectors = {}): Comm
       expect(await inProject('console card --show-log || true')).not.toContain(LAST_WORDS);
     }),
 });
+
+const frozenByCopy: CommandCase<ServerLab> = {
+  title: 'InstanceDown names the copy that has frozen a container, and resumes a paused one',
+  faults: ['InstanceDown'],
+  play: (lab, cards) =>
+    // LXD 5.0.2 only shows rackwatch the operations of the default project.
+    withContainer(lab, cards, { project: 'default', options: '-c boot.autostart=true' }, async (inProject) => {
+      const pool = await inProject("list '^card$' -f csv -c b");
+      await inProject('exec card -- dd if=/dev/urandom of=/big bs=1M count=12');
+      await inProject(`storage set ${pool} rsync.bwlimit=1000KiB`);
+      const copying = inProject(`copy card card2 ${lab.members[1] ? `--target ${lab.members[1]}` : ''}`);
+      try {
+        await cards.waitFor('the copy is named', (app) =>
+          findingsOf(app.verdict()).some(
+            ({ hint = '', text }) => text.includes('card is frozen') && /^The operation "\w+ instance"/.test(hint),
+          ),
+        );
+      } finally {
+        await copying;
+        await inProject(`storage unset ${pool} rsync.bwlimit`);
+        await inProject('delete card2');
+      }
+      await inProject('pause card');
+      await lab.shell(await cards.commandOf('InstanceDown', 'default/card'));
+      expect(await inProject(STATE)).toBe('RUNNING');
+    }),
+};
 
 const servePort = 'config device add card port proxy listen=tcp:0.0.0.0:8099 connect=tcp:127.0.0.1:80';
 
@@ -111,6 +139,7 @@ export const instanceCases: readonly CommandCase<ServerLab>[] = [
   crashCase('InstanceDown', 'config set card boot.autostart=true'),
   crashCase('InstanceEndedByItself', servePort),
   crashCase('InstanceStopUnexplained', servePort, { events: false }),
+  frozenByCopy,
   restartLoop,
   raiseLimits,
   hangingStop,

@@ -30,6 +30,17 @@ test.each([
   expect(watch()(withMember(facts), 8).sentence).toBe(sentence);
 });
 
+test.each([
+  ['p/web', 'The operation "Creating instance" has not ended', 'Wait for the operation to end', undefined],
+  ['p/other', 'A copy or a snapshot may have frozen it until that ends', undefined, 'lxc start web --project p'],
+])('the advice for a frozen instance during a copy of %s', (copied, hint, action, command) => {
+  const copyOperations = [{ instance: copied, description: 'Creating instance' }];
+  const observed = withMember({ instances: [instance('web', 'a', { state: 'frozen' })], copyOperations });
+  const { cause } = watch()(observed, 8).incidents[0] ?? expect.unreachable();
+  expect([cause.hint, cause.action, cause.command]).toEqual([hint, action, command]);
+  expect(cause.alertHint).toBe(`It is frozen. ${hint}`);
+});
+
 test('a threshold of the operator also applies to the driver dir', () => {
   const limits = createLimits({ StoragePoolFull: 0.98 });
   expect(verdictOf(lxd(pool({ usedRatio: 0.96 })), { limits }).state).toBe('degraded');

@@ -95,6 +95,16 @@ describeLab('promtool', () => {
     expect(await renderWith(name, [series])).toMatchObject({ summary });
   });
 
+  test('InstanceDown does not take a frozen instance for a crashed one', async () => {
+    const { labels } = rendered.find((alert) => alert.test.name === 'InstanceDown') ?? expect.unreachable();
+    const identity = `alert="InstanceDown",project="${labels['project']}",name="${labels['name']}"`;
+    const series = `rackwatch_alert_diagnosis_info{${identity},hint="It is frozen, because a user has paused it"}`;
+    expect(await renderWith('InstanceDown', [series])).toMatchObject({
+      summary: expect.stringMatching(/ is frozen$/),
+      description: expect.stringMatching(/^It is frozen, .* but does not\. Unless a copy .* start \w+ --project \w+$/),
+    });
+  });
+
   test('ExpectedMissing has the command that forgets this one thing', async () => {
     const { description } = (await renderWith('ExpectedMissing', [])) ?? {};
     expect(description).toMatch(/run: sudo rackwatch accept --source=\w+ --target='ovn' --kind=\w+ --name='dns1'$/);

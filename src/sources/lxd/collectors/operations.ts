@@ -2,10 +2,12 @@ import { type Memory, numbersIn } from '../../../engine/memory.ts';
 import { gauge } from '../../../engine/metric.ts';
 import type { Operation } from '../../../protocols/lxd/api.ts';
 import type { LxdCluster } from '../../../protocols/lxd/cluster.ts';
+import { entitiesOf } from '../../../protocols/lxd/entity.ts';
+import { keyOf } from '../../../protocols/lxd/events/request.ts';
 import { parseTimestamp } from '../../../protocols/lxd/limits.ts';
 import { maintenanceOf } from '../../../protocols/lxd/maintenance.ts';
 import type { HistoryFacts } from '../facts.ts';
-import type { StartFacts } from '../limit-facts.ts';
+import type { LimitFacts, StartFacts } from '../limit-facts.ts';
 import { type ClusterCollector, groupBy } from './collector.ts';
 
 const runningCount = gauge('lxd_operations_running', {
@@ -39,6 +41,7 @@ export const operations: ClusterCollector = {
       operations: facts,
       listsAllOperations: client.hasExtension('operations_get_query_all_projects'),
       starts: runningOperations.flatMap((operation) => readStarts(operation, client)),
+      copyOperations: runningOperations.flatMap(readCopies),
       maintenance: runningOperations.flatMap((operation) => {
         const maintenance = maintenanceOf(operation);
         return maintenance ? [{ ...maintenance, startedAt: maintenance.startedAt / 1000 }] : [];
@@ -61,6 +64,14 @@ function readStarts(operation: Operation, { journal }: LxdCluster): readonly Sta
     ...labelsOf(operation),
     startedAt,
   }));
+}
+
+/** `Creating instance` lists the source of a copy too, but with the project of the new instance. */
+function readCopies(operation: Operation): LimitFacts['copyOperations'] {
+  const { description } = operation;
+  if (!/^(Creating|Copying|Snapshotting|Migrating|Backing up) instance$/.test(description)) return [];
+  const instances = entitiesOf(operation).filter(({ kind }) => kind === 'instances');
+  return instances.map((instance) => ({ instance: keyOf(instance), description }));
 }
 
 /** Times of each member's last maintenance, converted from milliseconds to seconds. */
