@@ -170,6 +170,12 @@ describe('the parts of a silent source are unknown, whatever it reported before'
     expect(verdict.sentence).toMatch(/has not been read yet/);
   });
 
+  test('the probes are named as one before their first round', () => {
+    const observed = { probes: ['configured', 'derived', 'internet'].map((target) => ({ target, facts: {} })) };
+    const targets = targetsOf(observed).map((target) => ({ ...target, up: false, lacksRecentRead: true }));
+    expect(verdictOf({}, { targets }).sentence).toBe('Unknown: the probes have not run yet.');
+  });
+
   test('a failed collector makes its part partly unknown', () => {
     const targets = targetsOf(healthy).map((target) =>
       target.source === 'ceph' ? { ...target, failed: ['osds'] } : target,

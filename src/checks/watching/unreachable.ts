@@ -6,6 +6,7 @@ import { partOf, thingId, thingOf } from '../../model/things.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
+import { probesFacts } from '../../sources/probes/facts.ts';
 import type { CheckInput, Find, WatchedTarget } from '../framework/check.ts';
 import { actionWithHint, type Fault, type NamedFault } from '../framework/finding.ts';
 import { awaitedIf } from '../framework/missing-input.ts';
@@ -45,7 +46,10 @@ export function describeTlsError(watched: WatchedTarget): string | undefined {
 }
 
 function describeProblem(watched: WatchedTarget, name: string): string {
-  const { isOutdated, lacksRecentRead, profile, target } = watched;
+  const { isOutdated, lacksRecentRead, profile, source, target } = watched;
+  // The names of their targets, such as `derived`, mean nothing to the reader.
+  if (lacksRecentRead && source === probesFacts.source)
+    return `the probes have not run ${isOutdated ? 'recently' : 'yet'}`;
   // The `instances` target is not a daemon, but a list that the server returns.
   const subject = target === 'instances' ? `the list of instances of ${profile.title}` : name;
   if (lacksRecentRead) return `${subject} ${isOutdated ? 'has not been read recently' : 'has not been read yet'}`;
