@@ -5,6 +5,7 @@ import { ifItRepeats } from '../framework/delay-rules.ts';
 import { cluster, delay, template } from '../framework/template.ts';
 import { findCutOffProbes, findProbeFaults, inALaterRound, lacksProbe, maxLosses } from './faults.ts';
 import { internetUnreachable } from './internet.ts';
+import { commandToRestartProxy } from './proxy-devices.ts';
 
 const alert = { file: 'insights', component: 'services', sources: ['probes'] } as const;
 const check = { part: 'services', find: findProbeFaults, lacksInput: lacksProbe } as const;
@@ -15,6 +16,7 @@ const title = template`{{ range printf "topk(1, last_over_time(rackwatch_alert_d
 const probeFailing = defineFault({
   name: 'ProbeFailing',
   action: 'Repair the service(s) NAME',
+  command: commandToRestartProxy,
   inputs: ['probe-route', 'site-probe'],
   delays: [inALaterRound],
   explains: 'ProbeLosingRequests',

@@ -16,8 +16,9 @@ import { maxAgeMsOf } from '../framework/missing-input.ts';
 import { findSilentServers } from '../watching/silent-servers.ts';
 import { isPlanned, prepareCauses } from './causes.ts';
 import { groupByStart } from './episodes.ts';
-import { describeAnsweringServers, describeRecentStarts } from './hints.ts';
+import { describeAclsOnPath, describeAnsweringServers, describeRecentStarts } from './hints.ts';
 import { locateOutage } from './place.ts';
+import { adviseOnProxies } from './proxy-devices.ts';
 import { probeTitle } from './titles.ts';
 
 export const maxLosses = countLimit(
@@ -201,11 +202,13 @@ function describeOutages(
   const isOfNetwork =
     new Set(probes.map(({ instances }) => instances[0])).size > 1 && probes.every((probe) => addsToTitle(place, probe));
   const answers = describeAnsweringServers(probes);
-  const clues = [answers, describeRecentStarts(probes, Math.min(...probes.map(failedAtMs)), context.facts)];
+  const ofProxies = adviseOnProxies(probes);
+  const starts = describeRecentStarts(probes, Math.min(...probes.map(failedAtMs)), context.facts);
+  const clues = [answers, ofProxies?.hint, describeAclsOnPath(probes, context.facts), starts];
   const ofNetwork = isOfNetwork ? 'Check the links, firewalls and routes on their common path' : undefined;
   const action = answers
     ? `Check the application behind ${enumerate(probes.map(({ name }) => name))}, and the services that it needs`
-    : ofNetwork;
+    : (ofProxies?.action ?? ofNetwork);
   return probes.map((probe) => ({
     check: 'ProbeFailing',
     action,

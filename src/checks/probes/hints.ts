@@ -2,7 +2,9 @@ import type { FactsView } from '../../engine/insight.ts';
 import { MINUTE_MS } from '../../engine/units.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { instanceName, knownInstances } from '../../model/instances/index-of-instances.ts';
+import { networkOfNic } from '../../model/network/index-of-networks.ts';
 import type { PlacedProbe } from '../../model/probes/probes.ts';
+import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { enumerate } from '../framework/finding.ts';
 
 /* What rackwatch can say about probes that fail together without a known cause. None of it names a cause. */
@@ -38,4 +40,21 @@ export function describeRecentStarts(
     .map(({ name }) => name);
   if (started.length === 0) return undefined;
   return `${enumerate(started)} ${started.length > 1 ? 'were' : 'was'} started or restarted just before, which may be related`;
+}
+
+/** A read-only key sees the ACLs of an instance's devices, but not those of its networks. */
+export function describeAcls(instances: readonly InstanceFacts[], facts: FactsView): string | undefined {
+  const acls = new Set<string>();
+  for (const instance of instances)
+    for (const nic of instance.nics)
+      for (const acl of [...(nic.acls ?? []), ...(networkOfNic(facts, instance, nic)?.acls ?? [])]) acls.add(acl);
+  if (acls.size === 0) return undefined;
+  return `The ${acls.size > 1 ? 'ACLs' : 'ACL'} ${enumerate([...acls].toSorted())} may block the traffic`;
+}
+
+/** An ACL drops or rejects the connection. It doesn't see that of a proxy device, which starts inside the instance. */
+export function describeAclsOnPath(probes: readonly PlacedProbe[], facts: FactsView): string | undefined {
+  const filtered = probes.filter(({ failure, publication }) => failure?.step === 'connect' && !publication?.isProxied);
+  const instances = filtered.flatMap((probe) => probe.instances);
+  return describeAcls(instances, facts);
 }

@@ -12,6 +12,7 @@ import type { DelayRule } from '../framework/delay-rules.ts';
 import { enumerate, type Fault } from '../framework/finding.ts';
 import { template } from '../framework/template.ts';
 import { prepareCauses } from './causes.ts';
+import { adviseOnWayOut } from './internet-advice.ts';
 
 const ROUNDS = 3;
 
@@ -44,10 +45,12 @@ function findCutOffInstances(context: CheckContext): readonly Fault[] {
   const [network, ...otherNetworks] = new Set(instances.map((instance) => instance && networkNameOf(instance)));
   const plural = `instances${network && otherNetworks.length === 0 ? ` on ${network}` : ''} ${describeProblem(failing)}`;
   const { causesOfWayOut } = prepareCauses(context);
+  const advice = adviseOnWayOut(failing, context.facts);
   return failing.map((result, index): Fault => {
     const instance = instances[index];
     const [project = '', name = ''] = result.instance.split('/');
     return {
+      ...advice,
       state: 'broken',
       thing: thingOf('instance', project, name),
       name: result.instance,
@@ -78,7 +81,7 @@ const lacksResult: LacksInput = ({ isUnconfirmed, name }, { facts }) => {
 
 export const internetUnreachable = defineFault({
   name: 'InternetUnreachable',
-  action: 'Check the routes, DNS, forwarding, NAT, firewall and any proxy on the way out of NAME',
+  action: 'Check the routes, DNS, forwarding, NAT, ACLs, firewall and any proxy on the way out of NAME',
   inputs: ['internet-probe'],
   metrics: ['rackwatch_probe_internet_success'],
   delays: [untilThirdRound],

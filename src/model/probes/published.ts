@@ -32,6 +32,8 @@ export interface Publication {
   readonly projects: readonly string[];
   readonly mappings: readonly PortMapping[];
   readonly listener?: Listener;
+  /** The name of a proxy device. */
+  readonly device?: string;
   readonly isProxied?: boolean;
   /**
    * Set if the device listens on all addresses of a server whose API has no network address. rackwatch then runs on
@@ -95,6 +97,7 @@ const ofProxies = (facts: FactsView, instance: InstanceFacts): readonly Publicat
       address: (isWildcard && addressOfServer(facts, instance.member, address)) || address,
       projects: [instance.project],
       mappings: [{ ports, instances: [instance] }],
+      device,
       isProxied: !isNat,
       isOnOwnHost: isWildcard && apiAddressesOf(facts, instance.member).length === 0,
     };

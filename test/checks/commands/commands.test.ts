@@ -19,9 +19,9 @@ test('a lab runs the command of each fault', () => {
   const inLabs = Object.entries(casesByName)
     .filter(([name]) => calls.includes(name))
     .flatMap(([, cases]) => [cases].flat().flatMap((one) => one.faults));
-  const [, inSiteLab] = /the command of (\w+) repairs it/.exec(read('support/labs/site-outages.ts')) ?? [];
+  const inSiteLab = read('support/labs/site-outages.ts').match(/(?<=the command of )\w+(?= repairs it)/g) ?? [];
   const withCommands = faults.filter(({ command }) => command).map(({ name }) => name);
-  expect(withCommands.toSorted()).toEqual([...inLabs, inSiteLab].toSorted());
+  expect(withCommands.toSorted()).toEqual([...new Set([...inLabs, ...inSiteLab])].toSorted());
 });
 
 function commandOf(check: string, finding: Partial<Finding>, facts: object): string | undefined {
@@ -37,6 +37,7 @@ test.each([
   ['InstanceDown', 'lxd', crashed, 'lxc console web --show-log; lxc start web'],
   ['InstanceDown', 'lxd', { ...crashed, ...machine }, 'lxc info web --show-log; lxc start web'],
   ['InstanceDown', 'incus', { ...crashed, ...machine }, 'incus console web --show-log; incus start web'],
+  ['InstanceDown', 'lxd', { state: 'frozen' }, 'lxc start web'],
   ['InstanceRestartLoop', 'lxd', machine, 'lxc info web --show-log'],
   ['InstanceDisplaced', 'lxd', machine, 'lxc stop web && lxc move web --target b; lxc start web'],
   ['InstanceDisplaced', 'lxd', { isEphemeral: true }, undefined],

@@ -1,12 +1,14 @@
 import { expect, test } from 'vitest';
 import { observe, START_MS } from '../../verdict/events/observing.ts';
-import { guest } from '../../verdict/guests.ts';
-import { cluster, web } from './cluster.ts';
+import { guest, network } from '../../verdict/guests.ts';
+import { cluster, forward, INNER, PUBLIC, type Setup, web } from './cluster.ts';
 
 const PASSED_AT_MS = START_MS + 60_000;
 const site = { name: 'shop.example.net', owner: '', passedAtMs: PASSED_AT_MS };
 const badGateway = { status: 502, failure: { step: 'status', reason: 'returns 502' } } as const;
 const timeout = { failure: { step: 'connect', reason: 'times out', isTimeout: true } } as const;
+const refused = { failure: { step: 'connect', reason: 'refuses connections', isRefused: true } } as const;
+const closed = { failure: { step: 'processing', reason: 'closes connections' } } as const;
 
 const database = (startedAtMs: number, member = 'a') => ({
   ...guest('db', '10.94.0.3'),
@@ -15,10 +17,10 @@ const database = (startedAtMs: number, member = 'a') => ({
 });
 
 /** The incident of the site, three minutes after its last success. */
-function failSite(result: object, other: object) {
+function failSite(result: object, other: object, setup: Setup = {}) {
   const { read } = observe();
-  read(cluster({ results: [site] }));
-  const failing = cluster({ instances: [web, other], results: [{ ...site, ...result }] });
+  read(cluster({ ...setup, results: [site] }));
+  const failing = cluster({ instances: [web, other], ...setup, results: [{ ...site, ...result }] });
   const { groups, sentence } = [1, 2, 3].map(() => read(failing)).at(-1)?.verdict ?? expect.unreachable();
   const incident = groups.find(({ cause }) => cause.check === 'ProbeFailing') ?? expect.unreachable();
   return { ...incident, sentence };
@@ -52,4 +54,38 @@ test('a site with a wrong certificate has been reached', () => {
     expect.anything(),
     undefined,
   ]);
+});
+
+function behindProxyDevice(settings: object = {}): Setup {
+  const http = { type: 'proxy', listen: `tcp:${PUBLIC}:80`, connect: 'tcp:127.0.0.1:80', ...settings };
+  const eth0 = { type: 'nic', network: 'n', hwaddr: 'web' };
+  return { forwards: [], instances: [guest('web', INNER, {}, { expanded_devices: { eth0, http } })] };
+}
+
+test('a refusal at a proxy device points at the device', () => {
+  expect(failSite(refused, {}, behindProxyDevice()).cause).toMatchObject({
+    hint: expect.stringContaining("The proxy device http doesn't listen, or a firewall rejects the connections"),
+    action: 'Restart p/web',
+    command: 'lxc restart web --project p',
+  });
+});
+
+test.each([
+  ['a proxy device closes the connection', closed, behindProxyDevice()],
+  ['a proxy device with NAT refuses', refused, behindProxyDevice({ nat: 'true' })],
+  ['a forward refuses', refused, { instances: [web] }],
+])('if %s, the service is to blame', (_, result, setup) => {
+  const { action, command, hint } = failSite(result, {}, setup).cause;
+  expect([action, command, hint?.match(/proxy device|ACL/)?.[0]]).toEqual([undefined, undefined, undefined]);
+});
+
+test.each([
+  [refused, 'The ACLs lan and www may block the traffic'],
+  [timeout, 'The ACLs lan and www may block the traffic'],
+  [badGateway, undefined],
+])('the ACLs of the instance and its network are named if there is no connection: %j', (result, expected) => {
+  const instances = [guest('web', INNER, { 'security.acls': 'www' })];
+  const networks = [network({ forwards: [forward('80')] }, { 'security.acls': 'lan' })];
+  const { hint } = failSite(result, {}, { instances, facts: { networks } }).cause;
+  expect(hint?.match(/The ACL.*/)?.[0]).toBe(expected);
 });

@@ -48,6 +48,8 @@ export function testInternetOutages(release: 'lxd' | '6' | '7'): void {
 
   test.for([
     ["Docker's firewall drops forwarded packets", 'drop_forwarded', 'allow_forwarded', 'reach the internet'],
+    ['ufw drops DNS', 'drop_dns', 'allow_dns', 'resolve names'],
+    ['a new ACL rejects all traffic', 'add_acl', 'allow_egress', 'reach the internet'],
     ['the NAT rules are flushed', 'flush_nat', 'restart_network', 'reach the internet'],
     ['ip_forward is reset', 'stop_forwarding', 'start_forwarding', 'reach the internet'],
     ['dnsmasq has died', 'kill_dnsmasq', 'restart_network', 'resolve names'],
@@ -64,6 +66,7 @@ export function testInternetOutages(release: 'lxd' | '6' | '7'): void {
     );
     expect(day.outage('instance')).toMatch(new RegExp(`title="3 instances on \\w+br9 can't ${problem}`));
     await step(repair);
+    expect(day.outage('instance')).toMatch(problem === 'resolve names' ? 'firewall allows DNS' : 'ACL');
     await day.pass(10);
     expect(day.mails()).toEqual([expect.stringMatching(/^critical instance/), expect.stringMatching(/^resolved /)]);
     expect(await step('list_output_files')).toBe('');

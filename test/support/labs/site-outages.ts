@@ -122,6 +122,20 @@ export function testSiteOutages(release: 'lxd' | '6' | '7'): void {
     await repair('client', ...command.split(' '));
   });
 
+  test(
+    'if the proxy device is dead, both hosts name it, and the command of ProbeFailing repairs it',
+    slow,
+    async () => {
+      await step('kill_proxy_device');
+      const mail = [expect.stringMatching(/^critical probe/)];
+      expect(await pass(4, 30)).toEqual([mail, mail]);
+      const outages = await onBoth(({ day }) => day.outage('probe') ?? '');
+      for (const outage of outages) expect(outage).toContain("The proxy device web doesn't listen");
+      const [, command = ''] = /Restart (?:default\/)?proxy: `(?:lxc|incus) ([^`]+)`/.exec(outages[0] ?? '') ?? [];
+      await repair('client', ...command.split(' '));
+    },
+  );
+
   test('a bridge that cannot start is one incident, without a fault of its DNS', slow, async () => {
     await step('boot_beside_resolver');
     const mail = [expect.stringMatching(/^critical /)];

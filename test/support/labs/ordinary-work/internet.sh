@@ -33,6 +33,15 @@ remove() { stop_name_server; kill "$(cat "$LAB/web-sites.pid")"; ip netns delete
 drop_forwarded() { server_nft 'add table ip docker; add chain ip docker FORWARD { type filter hook forward priority 0; policy drop; }'; }
 allow_forwarded() { server_nft delete table ip docker; wait_for reaches; }
 
+drop_dns() {
+  server_nft 'add table inet ufw; add chain inet ufw input { type filter hook input priority 0; }'
+  server_nft add rule inet ufw input iifname $BRIDGE udp dport 53 drop
+}
+allow_dns() { server_nft delete table inet ufw; wait_for reaches; }
+
+add_acl() { c network acl create lan </dev/null; c network set $BRIDGE security.acls=lan; }
+allow_egress() { c network acl rule add lan egress action=allow; wait_for reaches; c network unset $BRIDGE security.acls; wait_for reaches; }
+
 flush_nat() { server_nft flush ruleset; }
 # A change of the settings sets the network up again, with its rules and its dnsmasq.
 restart_network() { c network set $BRIDGE "ipv4.dhcp.expiry=$((RANDOM + 3600))"; wait_for reaches; }

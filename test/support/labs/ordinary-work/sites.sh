@@ -50,6 +50,11 @@ stop_resolving() { kill_dnsmasq; wait_for site_fails; }
 # Takes the command that rackwatch suggests, without the name of the client.
 client() { c "${@:3}"; wait_for site_works; }
 
+kill_proxy_device() {
+  kill -9 "$(ss -N "$HOST" -Hltnp 'sport = 80' | grep -om1 'pid=[0-9]*' | head -n 1 | cut -d= -f2)"
+  wait_for eval '! site_works'
+}
+
 restart_db_without_service() {
   run_in db 'mv /www /www.away; touch /www'
   c restart -f db
