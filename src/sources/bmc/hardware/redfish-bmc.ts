@@ -132,10 +132,7 @@ export class RedfishBmc implements Bmc {
 
   async chassis(signal: AbortSignal, reportItemError: ReportItemError = throwItemError): Promise<Chassis> {
     const { chassis, systems } = await this.#readTree(signal, ['chassis', 'systems'], reportItemError);
-    const lowerCaseOf = (resource: Resource, key: string) => textOf(resource, key)?.toLowerCase() ?? '';
-    const isPowerOn = systems
-      .map((system) => lookUp(isOnByPowerState, lowerCaseOf(system, 'PowerState')))
-      .find((state) => state !== undefined);
+    const isPowerOn = isPoweredOn(systems);
     const intrusions = chassis.flatMap(
       (tree) =>
         lookUp(isIntrudedByState, lowerCaseOf(objectIn(tree.chassis, 'PhysicalSecurity'), 'IntrusionSensor')) ?? [],
@@ -186,6 +183,7 @@ export class RedfishBmc implements Bmc {
     if (tree.unreadable.some(({ area, error }) => area === 'chassis' && codeOf(error) !== 'forbidden')) onSkip();
     for (const { path } of tree.unreadable) reportUnread?.([path]);
     const time = { now, deadline, onSkip };
+    this.#componentWalk.notePower(isPoweredOn(tree.systems), now());
     return this.#identifier.identifyParts(
       await this.#componentWalk.read(tree, this.#reader, signal, reportItemError, time),
     );
@@ -248,6 +246,13 @@ interface WalkResult {
   readonly startedAt: number;
   readonly tree: RedfishTree;
 }
+
+const lowerCaseOf = (resource: Resource, key: string): string => textOf(resource, key)?.toLowerCase() ?? '';
+
+const isPoweredOn = (systems: readonly Resource[]): boolean | undefined =>
+  systems
+    .map((system) => lookUp(isOnByPowerState, lowerCaseOf(system, 'PowerState')))
+    .find((state) => state !== undefined);
 
 const hasAllPowerData = ({ unreadable }: RedfishTree): boolean =>
   !unreadable.some(({ area }) => area === 'chassis' || area === 'power');

@@ -31,6 +31,8 @@ const MAX_FIRMWARE_AGE_MS = 3_600_000;
 const RETRY_MS = 60_000;
 /** How long an expired component is still used while it cannot be refreshed. */
 const MAX_OVERDUE_MS = 1_800_000;
+/** A BMC may only list some components when the server has finished its self-test. */
+const BOOT_MS = 300_000;
 
 interface Result {
   readonly readAt: number;
@@ -48,12 +50,25 @@ export class ComponentWalk {
   #results = new Map<string, Result>();
   /** Root requests of the last tree that had no unreadable resources. */
   #lastRootRequests: readonly ComponentRequest[] = [];
+  #isOff = false;
+  #bootsUntil = Number.NEGATIVE_INFINITY;
+  /** The number of installed components at the last complete read of the running server. */
+  #installedCount = 0;
   readonly #maxAgesMs: Partial<Record<ComponentRequest['kind'], number>>;
 
   /** @param minAgeMs the shortest time between two cycles */
   constructor(minAgeMs = MAX_AGE_MS) {
     const drive = Math.min(MAX_AGE_MS, Math.max(MIN_DRIVE_AGE_MS, DRIVE_CYCLES * minAgeMs));
     this.#maxAgesMs = { drive, firmware: MAX_FIRMWARE_AGE_MS, update: MAX_FIRMWARE_AGE_MS };
+  }
+
+  /** Many BMCs list components as absent while their server is off, so those results end when it has power again. */
+  notePower(isOn: boolean | undefined, now: number): void {
+    if (isOn && this.#isOff) {
+      this.#results.clear();
+      this.#bootsUntil = now + BOOT_MS;
+    }
+    if (isOn !== undefined) this.#isOff = !isOn;
   }
 
   /** @param time the clock, the deadline after which no request is started, and a callback for a component left unread */
@@ -66,6 +81,7 @@ export class ComponentWalk {
   ): Promise<Component[]> {
     const results = new Map<string, Result>();
     let queue = [...this.#rootRequests(tree)];
+    let isComplete = true;
     const timedOutKinds = new Set<ComponentRequest['kind']>();
     while (queue.length > 0) {
       const pending = withoutCompleted(queue, results);
@@ -75,7 +91,7 @@ export class ComponentWalk {
         const read = () => requestComponent(request, reader, signal, time.now());
         const result = await this.#readOrReuse(request, mayRequest, read, time.now());
         if (!result) {
-          time.onSkip();
+          isComplete = false;
           continue;
         }
         results.set(pathKeyOf(request.path), result);
@@ -88,15 +104,19 @@ export class ComponentWalk {
       }
     }
     this.#results = results;
-    // Sorted by path, so that duplicate ids always get the same suffix.
-    const components = [...results]
-      .sort(([a], [b]) => (sortKeyOf(a) < sortKeyOf(b) ? -1 : 1))
-      .flatMap(([path, result]) => {
-        const isSimpleStorage = /\/simplestorage(\/|$)/.test(path);
-        return result.components.map((component) => ({ ...component, path, isSimpleStorage }));
-      });
-    const merged = mergeDuplicates(withoutHealthySummaries(components));
-    return [...treeToComponents(tree), ...withoutExplainedRollups(merged)];
+    const components = combineResults(results);
+    isComplete &&= !this.#discardIfBooting(components, time.now());
+    if (!isComplete) time.onSkip();
+    return [...treeToComponents(tree), ...components];
+  }
+
+  /** Returns whether the server has just got power, and lacks components that it had before. They are read again. */
+  #discardIfBooting(components: readonly Component[], now: number): boolean {
+    const count = components.filter(({ health }) => health !== 'absent').length;
+    const isBooting = now < this.#bootsUntil && count < this.#installedCount;
+    if (isBooting) this.#results.clear();
+    else if (!this.#isOff) this.#installedCount = count;
+    return isBooting;
   }
 
   /** Requests for the components of the tree, including those of a system that is currently unreadable. */
@@ -125,6 +145,17 @@ export class ComponentWalk {
   #readAt({ path }: ComponentRequest): number {
     return this.#results.get(pathKeyOf(path))?.readAt ?? Number.NEGATIVE_INFINITY;
   }
+}
+
+function combineResults(results: ReadonlyMap<string, Result>): readonly Component[] {
+  // Sorted by path, so that duplicate ids always get the same suffix.
+  const components = [...results]
+    .sort(([a], [b]) => (sortKeyOf(a) < sortKeyOf(b) ? -1 : 1))
+    .flatMap(([path, result]) => {
+      const isSimpleStorage = /\/simplestorage(\/|$)/.test(path);
+      return result.components.map((component) => ({ ...component, path, isSimpleStorage }));
+    });
+  return withoutExplainedRollups(mergeDuplicates(withoutHealthySummaries(components)));
 }
 
 async function requestComponent(

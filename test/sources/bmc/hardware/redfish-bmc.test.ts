@@ -117,6 +117,28 @@ describe('a Supermicro X10 board', () => {
     clock.time += 300_000;
     expect(await count()).toBe(18);
   });
+
+  test.each([
+    ['return', 60_000, true],
+    ['stay absent', 300_000, false],
+  ])('memory modules are unread while their server boots, until they %s', async (_, afterMs, areBack) => {
+    const { bmc, board, clock } = await start();
+    const read = async (passedMs: number) => {
+      clock.time += passedMs;
+      const unread: unknown[] = [];
+      const all = await bmc.components(deadline(), undefined, (names) => unread.push(names));
+      return { installed: all.filter(({ health, kind }) => kind === 'memory' && health !== 'absent').length, unread };
+    };
+    const before = await read(0);
+    const sensors = structuredClone(board.sensors);
+    board.powerOn = false;
+    for (const sensor of board.sensors) sensor.value = undefined;
+    expect(await read(300_000)).toEqual({ installed: 0, unread: [] });
+    board.powerOn = true;
+    expect(await read(30_000)).toEqual({ installed: 0, unread: ['others'] });
+    if (areBack) Object.assign(board, { sensors });
+    expect(await read(afterMs)).toEqual(areBack ? before : { installed: 0, unread: [] });
+  });
 });
 
 describe('a newer model', () => {
