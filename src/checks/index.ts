@@ -24,6 +24,7 @@ import { resourceFaults } from './instances/resources.ts';
 import { stateFaults } from './instances/state.ts';
 import { absenceFaults } from './members/absence.ts';
 import { certificateFaults } from './members/certificates.ts';
+import { withChangingServers } from './members/changing-servers.ts';
 import { lxdDaemonFaults } from './members/daemon.ts';
 import { hostFaults } from './members/hosts.ts';
 import { maintenanceFaults } from './members/maintenance.ts';
@@ -208,6 +209,6 @@ export function findFaults(input: CheckInput, evidence?: Evidence): readonly Fin
     for (const finding of all) (finding.isSwitchedOff ? switchedOff : findings).push(finding);
   }
   const explained = explainByOutdated(withoutSuperseded(findings), input.outdated);
-  const all = shareWaits(withKeptJoins(confirmByEffects(explained), past), past);
+  const all = withChangingServers(shareWaits(withKeptJoins(confirmByEffects(explained), past), past), past);
   return switchedOff.length === 0 ? all : [...all, ...switchedOff];
 }

@@ -45,14 +45,12 @@ export function completeFacts<F extends object>({
   return Object.fromEntries(Object.entries(facts).filter(([name]) => !others.includes(name))) as Partial<F>;
 }
 
-export interface TargetReachability {
+export interface TargetReachability extends Pick<TargetView, 'unansweredSeconds' | 'lastSilence'> {
   readonly target: string;
   /** Whether the target answered in its last cycle. */
   readonly up: boolean;
   /** Whether it is down because its host refuses TCP connections. */
   readonly refuses?: true | undefined;
-  /** See `TargetView`. */
-  readonly unansweredSeconds?: number | undefined;
 }
 
 /** The facts of all sources during one scrape. */
@@ -104,7 +102,17 @@ function createFactsView(views: readonly TargetView[]): FactsView {
   const factsBySource = new Map<string, TargetFacts<object>[]>();
   const reachabilityBySource = new Map<string, TargetReachability[]>();
   for (const view of views) {
-    const { ageSeconds = 0, isOutdated, lastCycle, snapshot, source, target, unansweredSeconds, up } = view;
+    const {
+      ageSeconds = 0,
+      isOutdated,
+      lastCycle,
+      lastSilence,
+      snapshot,
+      source,
+      target,
+      unansweredSeconds,
+      up,
+    } = view;
     const shortLists = snapshot?.reads?.flatMap((read) => read.shortLists);
     const oldLists = snapshot?.reads?.flatMap((read) => read.oldLists ?? []);
     if (snapshot)
@@ -119,7 +127,7 @@ function createFactsView(views: readonly TargetView[]): FactsView {
       });
     if (!lastCycle || isOutdated) continue;
     const refuses = closedSocketOf(view) === 'tcp' || undefined;
-    reachabilityBySource.getOrInsert(source, []).push({ target, up, refuses, unansweredSeconds });
+    reachabilityBySource.getOrInsert(source, []).push({ target, up, refuses, unansweredSeconds, lastSilence });
   }
   return {
     of: <F extends object>({ alternativeSource = '', source }: FactsOf<F>) =>

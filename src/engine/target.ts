@@ -25,6 +25,12 @@ export interface TargetInput extends Io {
   readonly settings: TargetSettings & Record<string, unknown>;
 }
 
+/** How long ago the first cycle without an answer started, and the next answer came. */
+export interface Silence {
+  readonly fromSeconds: number;
+  readonly toSeconds: number;
+}
+
 /** The state of a target at one moment, such as a scrape. */
 export interface TargetView {
   readonly source: string;
@@ -43,6 +49,8 @@ export interface TargetView {
   readonly failureAgeSeconds?: number;
   /** Time since the start of the first cycle after its last answer, whether that cycle has failed or still runs. */
   readonly unansweredSeconds?: number | undefined;
+  /** Set if it has answered again after a failed cycle. */
+  readonly lastSilence?: Silence | undefined;
   /** Set if no cycle has ended within `stale_after`, because nobody asked for one. `up` is then out of date. */
   readonly isOutdated?: true;
   /** Set if the last cycle has failed or timed out while this process was short of CPU time: the time since its start. */
@@ -89,6 +97,7 @@ export class Target {
   #scrapedAt = Number.NEGATIVE_INFINITY;
   #firstAnswerAt: number | undefined;
   #unansweredSince: number | undefined;
+  #lastSilence: { readonly from: number; readonly to: number } | undefined;
   #starvedAt: number | undefined;
   #restsUntil = Number.NEGATIVE_INFINITY;
 
@@ -137,7 +146,9 @@ export class Target {
   view(): TargetView {
     const { clock, settings, source } = this.#input;
     const failed = this.#lastCycle && !hasAnswered(this.#lastCycle) ? this.#lastCycle : undefined;
-    const secondsSince = (at?: number) => (at === undefined ? undefined : (clock.monotonic() - at) / 1000);
+    const nowMs = clock.monotonic();
+    const secondsSince = (at?: number) => (at === undefined ? undefined : (nowMs - at) / 1000);
+    const silence = this.#lastSilence;
     const view: TargetView = {
       source: source.name,
       target: this.name,
@@ -146,6 +157,7 @@ export class Target {
       maxAgeMs: settings.stale_after,
       watchedMs: this.#firstAnswerAt === undefined ? 0 : clock.monotonic() - this.#firstAnswerAt,
       unansweredSeconds: secondsSince(this.#unansweredSince),
+      lastSilence: silence && { fromSeconds: (nowMs - silence.from) / 1000, toSeconds: (nowMs - silence.to) / 1000 },
       starvedAgeSeconds: secondsSince(this.#starvedAt),
       ...(this.#lastCycle ? { lastCycle: this.#lastCycle } : {}),
       ...(this.#isOutdated() ? { isOutdated: true } : {}),
@@ -212,16 +224,20 @@ export class Target {
 
   #accept(snapshot: Snapshot): void {
     this.#kept = keepUnread(this.#kept, this.#lastCycle, snapshot).filter(this.#isRecent);
+    if (hasAnswered(snapshot)) this.#noteAnswer(snapshot.takenAt);
     this.#lastCycle = snapshot;
-    if (hasAnswered(snapshot)) {
-      this.#firstAnswerAt ??= snapshot.takenAt;
-      this.#unansweredSince = undefined;
-    }
     for (const { collector, failure } of snapshot.outcomes) if (failure) this.#countError(collector, failure.code);
     // After a failed cycle, the old values stay exposed until `stale_after`. A collector that reports the silence of
     // its target replaces them.
     if (snapshot.outcomes.some(isExposed)) this.#expose(snapshot, hasAnswered(snapshot) ? this.#kept : []);
     this.#logFailures(snapshot);
+  }
+
+  #noteAnswer(at: number): void {
+    this.#firstAnswerAt ??= at;
+    if (this.#lastCycle && !hasAnswered(this.#lastCycle))
+      this.#lastSilence = { from: this.#unansweredSince ?? at, to: at };
+    this.#unansweredSince = undefined;
   }
 
   async #runWithinConcurrencyLimit(wasShortOfCpu: (() => boolean) | undefined): Promise<Snapshot> {

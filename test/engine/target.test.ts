@@ -181,7 +181,7 @@ test('a silence counts from the start of the first cycle without an answer', asy
   }
   read(1);
   await end(undefined, undefined);
-  expect(target.view().unansweredSeconds).toBeUndefined();
+  expect(target.view()).toMatchObject({ unansweredSeconds: undefined, lastSilence: { fromSeconds: 20, toSeconds: 0 } });
 });
 
 test('one successful collector makes a target up and replaces the snapshot', async () => {

@@ -1,6 +1,6 @@
 import type { ThingKind } from '../../model/things.ts';
 import { timing } from '../../model/timing.ts';
-import { type Finding, isLostClusterQuorum, rankOf } from './finding.ts';
+import { type Finding, isAbsence, isLostClusterQuorum, rankOf } from './finding.ts';
 
 interface CauseOptions<F> {
   /** An accepted finding is only chosen as the cause if no other finding explains the fault. */
@@ -73,12 +73,13 @@ const thingsOfHost: readonly ThingKind[] = [
   'certificate',
 ];
 
-/** An `unknown` finding does not explain a known fault of the cluster. An `info` finding explains nothing. */
+/** An `unknown` finding does not explain a known fault of the cluster, unless it is certain. A note explains nothing. */
 const canExplain = (cause: Finding, finding: Finding): boolean =>
   cause !== finding &&
   cause.state !== 'info' &&
   (cause.planned !== 'running' || !thingsOfHost.includes(finding.subject.kind)) &&
   (cause.state !== 'unknown' ||
+    (cause.isCertain && isAbsence(cause)) ||
     finding.state === 'unknown' ||
     finding.part === 'watching' ||
     isSeenByPeer(cause, finding));

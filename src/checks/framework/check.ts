@@ -4,6 +4,7 @@ import type { ClusterPart, SourceProfile } from '../../engine/cluster-part.ts';
 import type { FaultName } from '../../engine/fault-names.ts';
 import type { FactsOf, FactsView, HasSeen, TargetFacts } from '../../engine/insight.ts';
 import { merge } from '../../engine/merge.ts';
+import type { Silence } from '../../engine/target.ts';
 import type { KnownThing, Remembered } from '../../model/inventories/things.ts';
 import type { ServiceRow } from '../../model/redundancy/services/rows.ts';
 import type { Services } from '../../model/redundancy/services.ts';
@@ -60,6 +61,8 @@ export interface WatchedTarget {
   readonly maxAgeMs: number;
   readonly watchedMs: number;
   readonly isBeingRead?: true | undefined;
+  readonly unansweredSeconds?: number | undefined;
+  readonly lastSilence?: Silence | undefined;
   readonly starvedAgeSeconds?: number | undefined;
   /** Age of the target's data. */
   readonly ageSeconds: number;

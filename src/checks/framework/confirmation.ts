@@ -80,7 +80,7 @@ export function shareWaits(findings: readonly Finding[], past: Past): readonly F
 }
 
 /** A confirmed fault stays so until it ends. */
-function mayWait(finding: Finding, past: Past): boolean {
+export function mayWait(finding: Finding, past: Past): boolean {
   const previous = past.previous.get(findingKey(finding));
   return (
     finding.state !== 'info' && (!previous || previous.isUnconfirmed === true || previous.wait?.state === 'degraded')
@@ -89,7 +89,7 @@ function mayWait(finding: Finding, past: Past): boolean {
 
 export const UNCONFIRMED = ' (not confirmed yet)';
 
-function lower({ affectsAll, brief, ...finding }: Finding, wait: Wait): Finding {
+export function lower({ affectsAll, brief, ...finding }: Finding, wait: Wait): Finding {
   const { state, text } = finding;
   if (wait.state === 'degraded') return { ...finding, wait, state: wait.state };
   return {

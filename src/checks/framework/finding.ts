@@ -159,6 +159,8 @@ export interface Wait {
   readonly needsAnswers?: true;
   /** The finding explains no other one until then, so no outage confirms it early. */
   readonly explainsNothing?: true;
+  /** Set if it only waits because this server may have left, or has just returned. */
+  readonly forServer?: string | undefined;
 }
 
 export interface FindingId {

@@ -1,4 +1,5 @@
 import { type Cable, findCables } from '../../model/network/cables.ts';
+import { thingId } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { switchFacts } from '../../sources/switch/facts.ts';
 import { ifTwoSidesRepeat, type Side } from '../framework/conflicts.ts';
@@ -60,7 +61,8 @@ function findCableFault({ device, faults, ifAlias, ifName, isUpAtMember, member,
   const labels = Object.entries(faults)
     .filter(([, isPresent]) => isPresent)
     .map(([fault]) => ({ switch: target, ifName, member, device, fault }));
-  return text ? [{ state: 'degraded', ...identifyPort(target, ifName), labels, text }] : [];
+  const dependsOn = faults.wrong_port || faults.wrong_bundle ? [] : [thingId('server', member)];
+  return text ? [{ state: 'degraded', ...identifyPort(target, ifName), labels, text, dependsOn }] : [];
 }
 
 const switchNeighborChanged = defineFault({

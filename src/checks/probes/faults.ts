@@ -120,7 +120,16 @@ const describeLosses = (probe: PlacedProbe): Fault => ({
   plural: LOSING,
 });
 
-function describeEffect(probe: PlacedProbe, causes: readonly Finding[], { findings }: CheckContext): NamedFault {
+/** The instances behind a load balancer that reports its dead backend, and so works itself. */
+function listBackendInstances(probe: PlacedProbe, causes: readonly Finding[], context: CheckContext): Fault['affects'] {
+  const backend = causes.find(({ subject }) => subject.kind === 'backend');
+  if (backend || probe.backends.length === 0 || (probe.status ?? 0) < 500) return backend?.affects;
+  // The backend may have returned since the probe's last round.
+  return context.previousFindings?.find(({ thing }) => thing === probe.thing.id)?.affects;
+}
+
+function describeEffect(probe: PlacedProbe, causes: readonly Finding[], context: CheckContext): NamedFault {
+  const { findings } = context;
   const possibleCauses = causes.map(({ thing }) => thing);
   const isCertain = findings.some(
     ({ part, state, thing }) =>
@@ -130,8 +139,7 @@ function describeEffect(probe: PlacedProbe, causes: readonly Finding[], { findin
   if (!probe.failure) return { ...describeLosses(probe), ...effect };
   const isMaintenance = causes.some(isPlanned) && causes.every(({ state }) => state !== 'broken');
   const fields = fieldsOf(probe);
-  // A load balancer that reports its dead backend works.
-  const behind = causes.every(({ subject }) => subject.kind === 'backend') ? causes[0]?.affects : undefined;
+  const behind = listBackendInstances(probe, causes, context);
   return {
     ...fields,
     ...effect,

@@ -5,6 +5,7 @@ import { announcersByPrefix, instancesByPrefix } from '../../model/routing/plan.
 import { listAnnouncingSessions, listLostSessions } from '../../model/routing/sessions.ts';
 import { idsOfUnusableRoutes, unusableRoutes } from '../../model/routing/unusable.ts';
 import { thingId, thingOf } from '../../model/things.ts';
+import { servedBy } from '../framework/affected-instances.ts';
 import type { CheckInput } from '../framework/check.ts';
 import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import { afterAChange } from '../framework/delay-rules.ts';
@@ -121,7 +122,10 @@ function describeOrigins(facts: FactsView, prefix: string, missingRoutes: CheckI
       ...routers.map((name) => thingId('daemon', name, 'bgpd')),
       ...[...members, ...announcers, ...moving].map((name) => thingId('server', name)),
     ],
-    ...(instances.length > 0 && { details: [`It belongs to ${enumerate(instances.map(instanceName))}.`] }),
+    ...(instances.length > 0 && {
+      details: [`It belongs to ${enumerate(instances.map(instanceName))}.`],
+      affects: servedBy(instances),
+    }),
   };
 }
 

@@ -1,4 +1,5 @@
 import type { FactsView } from '../../engine/insight.ts';
+import { isInDoubt } from '../../model/members/index-of-members.ts';
 import { type Backend, backendsOf } from '../../model/services/backends.ts';
 import { partOf, thingOf } from '../../model/things.ts';
 import { programThing } from '../../model/things-of-facts.ts';
@@ -31,7 +32,7 @@ const haproxyNoServers = defineFault({
     find: (input) => {
       const backends = backendsOf(input.facts);
       return [
-        ...backends.flatMap(findBackendOutage),
+        ...backends.flatMap((backend) => findBackendOutage(backend, input.facts)),
         ...balancersOf(input).flatMap((balancer) => findUnreachableBackends(balancer, backends)),
       ];
     },
@@ -61,13 +62,15 @@ const haproxyNoServers = defineFault({
 const hasServerUp = ({ servers }: Backend): boolean => servers.some(({ isUp }) => isUp);
 
 /** Reports a backend without a usable server. Clients get errors even if the servers are only in maintenance. */
-function findBackendOutage(backend: Backend): readonly Fault[] {
+function findBackendOutage(backend: Backend, facts: FactsView): readonly Fault[] {
   if (hasServerUp(backend)) return [];
   const { name, project, proxy, servers } = backend;
   const subject = servers.length === 1 ? 'the only server' : 'all servers';
   const state = servers.every(({ isAdminDown }) => isAdminDown) ? 'in maintenance or drained' : 'down';
-  // Host failures explain the outage only if every server is on a host that is down, or is in maintenance.
-  const isExplained = servers.every(({ isInstanceDown, isAdminDown }) => isInstanceDown || isAdminDown);
+  // Host failures explain the outage only if every server is on a host that may be down, or is in maintenance.
+  const isExplained = servers.every(
+    ({ isAdminDown, isInstanceDown, member = '' }) => isInstanceDown || isAdminDown || isInDoubt(facts, member),
+  );
   return [
     {
       state: 'broken',

@@ -111,13 +111,15 @@ const staleTexts: Readonly<Record<string, string>> = {
 };
 
 function findStaleData(
-  { staleReasons = [] }: Partial<CephFacts>,
+  { mgrs = [], staleReasons = [] }: Partial<CephFacts>,
   { ageSeconds, previousFindings, target }: TargetInput,
 ): readonly Fault[] {
   if (staleReasons.length === 0) return [];
   const thing = thingOf('target', 'ceph', target);
   const reasons = enumerate(staleReasons.map((reason) => staleTexts[reason] ?? reason));
   const text = `the state of Ceph is out of date: ${reasons}`;
+  // A standby takes over up to a minute after the server of the active manager has gone.
+  const lostManagers = staleReasons.includes('no_manager') ? mgrs.filter(({ active }) => active) : [];
   // Only `frozen` has lasted already. The other reasons can follow from one slow answer.
   const hasTimedOut = previousFindings !== undefined && !staleReasons.includes('frozen');
   return [
@@ -126,7 +128,7 @@ function findStaleData(
       thing,
       name: 'Ceph',
       text,
-      dependsOn: [thingId('ceph', target)],
+      dependsOn: [thingId('ceph', target), ...lostManagers.map(({ member }) => thingId('server', member))],
       ...(hasTimedOut && { timeout: { ageSeconds } }),
     },
   ];

@@ -48,6 +48,8 @@ export const toWatchedTarget =
       cycleSeconds: snapshot?.durationSeconds,
       starvedAgeSeconds: view.starvedAgeSeconds,
       isBeingRead: view.isBeingRead,
+      unansweredSeconds: view.unansweredSeconds,
+      lastSilence: view.lastSilence,
       maxAgeMs: view.maxAgeMs,
       watchedMs: view.watchedMs ?? Number.POSITIVE_INFINITY,
       shortLists: new Map(incomplete.map(({ collector, shortLists }) => [collector, shortLists])),

@@ -8,7 +8,7 @@ type Part = 'members' | 'hardware' | 'storage' | 'network' | 'routing' | 'instan
 /** The body of `/api/verdict`. Fields keep their names, and states and parts their values. Times are Unix milliseconds. */
 export interface VerdictResponse {
   readonly state: State;
-  /** The state is `degraded` only because of a maintenance. */
+  /** The state is `degraded` or `unknown` only because of a maintenance. */
   readonly isMaintenance: boolean;
   readonly headline: string;
   readonly sentence: string;

@@ -1,7 +1,7 @@
 import { stripBrackets } from '../../engine/brackets.ts';
 import type { FactsOf, FactsView, TargetFacts, TargetReachability } from '../../engine/insight.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
-import { cephFacts } from '../../sources/ceph/facts.ts';
+import { type CephFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { type HostFacts, lxdFacts, type MemberFacts } from '../../sources/lxd/facts.ts';
 import { nodeFacts } from '../../sources/node/facts.ts';
@@ -42,13 +42,18 @@ export const apiHostOf = ({ url }: MemberFacts): string =>
 export const hostsByMember = (facts: FactsView): ReadonlyMap<string, HostFacts> =>
   new Map(facts.of(lxdFacts).flatMap(({ facts: { host }, target }) => (host ? [[target, host] as const] : [])));
 
-/** Whether each member is powered on, according to the BMCs that answer. */
+function hasReturnedWithin(facts: FactsView, member: string, seconds: number): boolean {
+  const daemon = daemonsByMember(facts).get(member);
+  return daemon?.up === true && daemon.lastSilence !== undefined && daemon.lastSilence.toSeconds < seconds;
+}
+
+/** Whether each member is powered on, according to the BMCs that answer. A server may have returned since their read. */
 export const powerByMember = oncePerView(
   (facts): ReadonlyMap<string, boolean> =>
     new Map(
-      facts.of(bmcFacts).flatMap(({ facts: { member, powerOn, reachable }, up }) => {
+      facts.of(bmcFacts).flatMap(({ ageSeconds, facts: { member, powerOn, reachable }, up }) => {
         const isKnown = up && reachable !== false && member !== undefined && powerOn !== undefined;
-        return isKnown ? [[member, powerOn] as const] : [];
+        return isKnown ? [[member, powerOn || hasReturnedWithin(facts, member, ageSeconds)] as const] : [];
       }),
     ),
 );
@@ -62,6 +67,12 @@ export const daemonsByMember = oncePerView(
 /** Whether a read of this age is from after the member's daemon has stopped answering. An older one proves no life. */
 export const isReadDuringSilence = (facts: FactsView, member: string, ageSeconds: number): boolean =>
   !(ageSeconds > (daemonsByMember(facts).get(member)?.unansweredSeconds ?? Number.POSITIVE_INFINITY));
+
+/** Each read only connects to one of the monitors, so `reachable` can be old, and the quorum has to agree. */
+function listWorkingMonitors({ mons, staleReasons = [] }: Partial<CephFacts>): readonly string[] {
+  if (!mons || staleReasons.includes('no_manager')) return [];
+  return mons.mons.filter(({ inQuorum, reachable }) => reachable && inQuorum !== false).map(({ member }) => member);
+}
 
 /**
  * Members whose server runs, whether or not LXD answers there: its port refuses connections, its node_exporter or its
@@ -78,13 +89,16 @@ const runningServers = oncePerView((facts): ReadonlySet<string> => {
   return new Set([
     ...refusing.map(({ target }) => target),
     ...seenBy(nodeFacts, ({ target }) => [target]),
-    ...seenBy(cephFacts, ({ facts: { mons } }) =>
-      (mons?.mons ?? []).filter(({ reachable }) => reachable).map(({ member }) => member),
-    ),
+    ...seenBy(cephFacts, ({ facts: ceph }) => listWorkingMonitors(ceph)),
     ...seenBy(ovnFacts, ({ facts: { tunnels = [] } }) => tunnels.filter(({ up }) => up).map(({ peer }) => peer)),
     ...serving.map(({ member }) => member),
   ]);
 });
+
+/** Whether the member's daemon has yet to answer, and the cluster has not listed it as offline so far. */
+export const isInDoubt = (facts: FactsView, member: string): boolean =>
+  daemonsByMember(facts).get(member)?.unansweredSeconds !== undefined &&
+  membersByName(facts).get(member)?.status !== 'offline';
 
 export const showsSignsOfLife = (facts: FactsView, member: string): boolean =>
   powerByMember(facts).get(member) !== false && runningServers(facts).has(member);

@@ -71,7 +71,13 @@ export class VerdictHistory {
     const isReading = hasUnreadTargets(findingsOf(verdict));
     const confirmed = verdict.allIncidents.filter(({ cause, state }) => !cause.isUnconfirmed || state === 'broken');
     // An incident that is gone after a restart was last seen before it.
-    this.#log.update(confirmed, interval, isReading ? undefined : (this.#restoredAtMs ?? nowMs), isYoung);
+    this.#log.update(
+      confirmed,
+      interval,
+      isReading ? undefined : (this.#restoredAtMs ?? nowMs),
+      isYoung,
+      verdict.states,
+    );
     if (!isReading) this.#restoredAtMs = undefined;
     const accepted = listAcceptedScopes(verdict);
     this.#addState('cluster', verdict, nowMs, accepted.has('cluster'));

@@ -4,9 +4,12 @@ import { faultsByName } from '../../checks/index.ts';
 import { DAY_MS } from '../../engine/units.ts';
 import { timing } from '../../model/timing.ts';
 import { type Incident, mergeIncidents } from '../incidents/incidents.ts';
+import type { States } from '../incidents/states/states.ts';
 import { addAffected, joinAffected } from './affected.ts';
 import type { Interval, Observed } from './intervals.ts';
 import { extendOutages, type LogEntry, shiftEntry } from './log-entry.ts';
+
+type ServerStates = Pick<States, 'isServerRunning'>;
 
 interface OpenEntry {
   entry: LogEntry;
@@ -14,6 +17,8 @@ interface OpenEntry {
   keys: ReadonlySet<string>;
   /** A server was out of service. */
   hasAbsence?: boolean;
+  /** That server was known to be offline or powered off. */
+  wasServerDown?: boolean;
   /** Whether it was an outage at the last update. */
   wasOutage?: boolean;
   /** The observations that it explained at the last update. */
@@ -73,6 +78,7 @@ export class IncidentLog {
     interval: Interval,
     endMs: number | undefined,
     isYoung: (name: string) => boolean,
+    states?: ServerStates,
   ): void {
     const servers = incidents
       .flatMap(({ cause, key }) => (isAbsence(cause) ? key : []))
@@ -85,7 +91,7 @@ export class IncidentLog {
       subject.kind === 'instance' && isYoung(subject.keys.slice(0, 2).join('/'));
     for (const [open, ofEntry] of assigned) {
       const staysYoung = open.entry.isYoung && ofEntry.every(({ findings }) => findings.every(isOfYoung));
-      continueEntry(open, ofEntry, interval);
+      continueEntry(open, ofEntry, interval, states);
       open.entry = { ...open.entry, isYoung: staysYoung || undefined };
     }
     this.#open = this.#open.filter((open) => {
@@ -176,17 +182,35 @@ function continues(entry: LogEntry, incident: Incident): boolean {
 const explains = ({ findings }: Incident, { causeKeys }: LogEntry): boolean =>
   findings.some(({ key, oldEvidence }) => causeKeys?.includes(key) && !oldEvidence?.isExpired);
 
-function continueEntry(open: OpenEntry, incidents: readonly Incident[], interval: Interval): void {
+/** What the incidents of an entry say about their server. One that shuts down or boots `runs` without its daemon. */
+function conditionOfServer(incidents: readonly Incident[], states?: ServerStates): 'down' | 'runs' | undefined {
+  const absence = incidents.map(({ cause }) => cause).find(isAbsence);
+  if (!absence || absence.planned) return undefined;
+  if (states?.isServerRunning(absence.name)) return 'runs';
+  return (absence.work ?? absence).state === 'broken' ? 'down' : undefined;
+}
+
+function continueEntry(
+  open: OpenEntry,
+  incidents: readonly Incident[],
+  interval: Interval,
+  states?: ServerStates,
+): void {
   const now = summarize(incidents);
   const { entry } = open;
+  // The line of a server says that it was down, and not how it looked before or afterwards.
+  const server = conditionOfServer(incidents, states);
+  const isFirstDown = server === 'down' && !open.wasServerDown;
+  const isBooting = server === 'runs' && open.wasServerDown;
   // Effects that outlast their cause are fewer than before, and do not replace its text.
-  const isLarger = now.state === entry.state && now.size >= entry.size;
+  const isLarger = now.state === entry.state && (isFirstDown || (now.size >= entry.size && !isBooting));
   // The repair of a failed OSD is planned work, but its line stays that of a failure.
   const isRepair = now.isMaintenance && !entry.isMaintenance && now.check === entry.check;
   const isPeak = isWorse(now.state, entry.state) || (isLarger && !isRepair);
   const isPlanned = now.isMaintenance && entry.state === 'unknown';
   const causeKeys = incidents.slice(0, MAX_CAUSE_KEYS).map(({ key }) => key);
   open.hasAbsence ||= incidents.some(({ cause }) => isAbsence(cause));
+  open.wasServerDown ||= isFirstDown;
   open.keys = new Set(incidents.flatMap(({ findings }) => findings.map(({ key }) => key)));
   const ofEntry = interval.observations.filter(({ faults }) => faults?.some(({ key }) => open.keys.has(key)));
   addInterval(open, interval, ofEntry, now.state === 'broken');

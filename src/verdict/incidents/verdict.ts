@@ -48,7 +48,7 @@ export interface PartVerdict {
 /** The state of the cluster and of its parts. */
 export interface Verdict {
   readonly state: VerdictState;
-  /** The state is `degraded` only because of a maintenance. */
+  /** The state is `degraded` or `unknown` only because of a maintenance. */
   readonly isMaintenance: boolean;
   /** The cause with the worst effect, and that effect: `langara is powered off, and 19 instances are down.` */
   readonly headline: string;
@@ -150,7 +150,9 @@ export function computeVerdict(
     .filter((part) => monitoredParts.has(part))
     .map((part) => computePartVerdict(part, { findings, incidents }, input, previous));
   const state = targets.length === 0 ? 'unknown' : stateOfCluster(parts);
-  const isMaintenance = state === 'degraded' && isOnlyMaintenance(findings.filter(({ part }) => part !== 'watching'));
+  const isMaintenance =
+    (state === 'degraded' || state === 'unknown') &&
+    isOnlyMaintenance(findings.filter(({ part }) => part !== 'watching'));
   const notVerified = listAllNotVerified(input);
   return {
     state,

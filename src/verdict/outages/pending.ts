@@ -7,7 +7,7 @@ import type { Evaluation } from '../records.ts';
 import { faultKey } from '../text/clauses.ts';
 import type { Candidate } from './match.ts';
 import type { Timers } from './outage.ts';
-import { awaitsProbe, indexDelays, leaderOf, listUnconfirmedTriggers } from './triggers.ts';
+import { awaitsProbe, indexDelays, leaderOf, listUnconfirmedTriggers, listUndecidedTriggers } from './triggers.ts';
 
 /**
  * The triggers that no outage reports yet, as one update sees them. No method changes anything. The methods read the
@@ -19,6 +19,7 @@ export class PendingTriggers {
   readonly #earlierTimers: Timers;
   readonly #candidates: readonly Candidate[];
   readonly #unconfirmed: readonly DatedFinding[];
+  readonly #undecided: readonly DatedFinding[];
   readonly #input: CheckInput;
   /** The delay that the owner has set for a trigger. */
   readonly #configuredDelayOf: ReturnType<typeof indexDelays>;
@@ -31,19 +32,20 @@ export class PendingTriggers {
     this.#earlierTimers = earlierTimers;
     this.#candidates = candidates;
     this.#unconfirmed = listUnconfirmedTriggers(findingsOf(verdict));
+    this.#undecided = listUndecidedTriggers(findingsOf(verdict), input);
     this.#input = input;
     this.#configuredDelayOf = indexDelays(candidates.length > 0 ? series : [], input.limits);
     this.timers = this.#listTimers();
   }
 
-  /** These three kinds of finding have a timer. If a thing has several of them, the later kind decides. */
+  /** These four kinds of finding have a timer. If a thing has several of them, the later kind decides. */
   #listTimers(): Timers {
     const { nowMs } = this.#input;
     const timers = new Map<string, number>();
     // Each update restarts the timer of a fault that still waits for its check, so that the last scrape of that wait counts.
     for (const { sinceMs, thing } of this.#unconfirmed)
       if (nowMs - sinceMs >= timing.outage.minCheckDelay) timers.set(thing, nowMs);
-    for (const trigger of this.#candidates.flatMap(({ newTriggers }) => newTriggers))
+    for (const trigger of [...this.#undecided, ...this.#candidates.flatMap(({ newTriggers }) => newTriggers)])
       timers.set(trigger.thing, nowMs - this.#ageOf(trigger));
     // A service gets further time to come up after its instance has started, so its timer begins in the future.
     for (const { subject, thing } of this.#listWaitingForBoot())

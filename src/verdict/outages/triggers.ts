@@ -5,7 +5,9 @@ import type { Limits } from '../../checks/framework/template.ts';
 import { faultsByName } from '../../checks/index.ts';
 import { durationMsOf } from '../../engine/units.ts';
 import { instanceName } from '../../model/instances/index-of-instances.ts';
+import { movingGateways } from '../../model/network/moving-gateways.ts';
 import { listProbes } from '../../model/probes/probes.ts';
+import { thingId } from '../../model/things.ts';
 import type { Incident } from '../incidents/incidents.ts';
 import { isLostInstance } from '../incidents/states/availability.ts';
 import { isCriticalAlert, isMajor, isUrgent, mayBeWanted } from '../incidents/urgency.ts';
@@ -75,6 +77,23 @@ function listTriggers({ causes, findings, losses }: Incident): readonly DatedFin
 export function listUnconfirmedTriggers(findings: readonly DatedFinding[]): readonly DatedFinding[] {
   const waiting = findings.filter(({ ifConfirmed }) => ifConfirmed?.state === 'broken');
   return waiting.some(({ mayBeRequested }) => mayBeRequested) ? [] : waiting;
+}
+
+/**
+ * The findings that may be triggers once a server has been read, or OVN after the loss of a server. Their timers run
+ * meanwhile, so that this wait delays no outage.
+ */
+export function listUndecidedTriggers(
+  findings: readonly DatedFinding[],
+  { facts }: CheckInput,
+): readonly DatedFinding[] {
+  const hosts = new Set([...movingGateways(facts)].map(({ active }) => thingId('server', active?.member ?? '')));
+  const mayCutGateway = ({ cause, subject, thing }: DatedFinding) =>
+    hosts.has(subject.kind === 'tunnel' && cause ? cause.thing : thing);
+  return findings.filter(
+    (finding) =>
+      (finding.ifConfirmed ?? finding).state !== 'unknown' && (finding.wait?.forServer || mayCutGateway(finding)),
+  );
 }
 
 /** The trigger whose delay applies to this trigger. A delay for a lesser fault does not hold back a major effect. */

@@ -86,6 +86,7 @@ const findingFields = {
       includesEffects: flag,
       needsAnswers: flag,
       explainsNothing: flag,
+      forServer: text,
     }),
   ),
   ifConfirmed: optional(z.object({ state: z.enum(findingStates), text: z.string(), brief: text, affectsAll: flag })),

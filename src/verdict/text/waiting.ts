@@ -30,6 +30,9 @@ export function describeWaiting(
   );
   const unusable = instances.filter((entry) => !hasStopped(entry) && !serving.has(entry.name));
   const offline = new Set(findings.filter(isInternetFault).map(({ name }) => name));
+  const awaited = new Set(findings.flatMap(({ wait }) => wait?.forServer ?? []));
+  // The reads about a server decide on everything else.
+  if (awaited.size > 0) return `waiting for newer data about ${enumerate([...awaited].sort())}`;
   const clauses = [
     waitFor(instances.filter(hasStopped).map(titleOf), 'run again'),
     waitFor(unusable.filter(({ name }) => offline.has(name)).map(titleOf), 'reach the internet'),

@@ -8,6 +8,7 @@ import { parsePrefix } from '../../routing/prefix.ts';
 import { type Thing, thingOf } from '../../things.ts';
 import { gatewaysByNetwork, networkProjectLookup, networksByName } from '../index-of-networks.ts';
 import { currentLinks, currentUplinks } from '../links.ts';
+import { movingGateways } from '../moving-gateways.ts';
 import { linkSteps, lostRouteStep, routingSteps, uplinkSteps } from './beyond-server.ts';
 import { type Path, type PathFaults, type Step, serverStep, sharedSteps, toPath, withFaults } from './path.ts';
 
@@ -120,6 +121,8 @@ export function stepsOfGateway(
     const unbound: Step = { kind: 'gateway', name: 'none', state: 'down', status: 'on no server' };
     return [withFaults(unbound, fault), ...routing];
   }
+  if (!fault && movingGateways(facts).has(gateway))
+    return [{ kind: 'gateway', name: host, keys: [host], state: 'unknown', status: 'may be moving' }, ...routing];
   const server = serverStep(facts, host);
   const needs = [thingOf('gateway', gateway.network), ...ovnThingsOf(host), ...(server.needs ?? [])];
   const active: Step = { ...server, kind: 'gateway', needs, ...(server.state === 'up' && { status: 'active' }) };

@@ -44,7 +44,9 @@ function judgeFailure(faults: readonly DatedFinding[]): Judgement {
   if (faults.some(isPlanned) && faults.every(({ state }) => state !== 'broken'))
     return { condition: 'planned', faults };
   if (confirmed.length > 0) return { condition: 'down', faults: confirmed };
-  const isWaiting = faults.some(({ ifConfirmed, isUnconfirmed }) => isUnconfirmed && ifConfirmed?.state !== 'unknown');
+  const isWaiting = faults.some(
+    ({ ifConfirmed, isUnconfirmed, wait }) => isUnconfirmed && (ifConfirmed?.state !== 'unknown' || wait?.forServer),
+  );
   return { condition: isWaiting ? 'unconfirmed' : 'unknown', faults };
 }
 

@@ -7,6 +7,7 @@ import type { FactsView } from '../../../engine/insight.ts';
 import { hasKnownState, isRunning, viewCluster } from '../../../model/cluster-view.ts';
 import { instancesByName } from '../../../model/instances/index-of-instances.ts';
 import { wasStopped } from '../../../model/instances/instances.ts';
+import { membersByName, showsSignsOfLife } from '../../../model/members/index-of-members.ts';
 import type { Path, PathFaults, Step } from '../../../model/network/paths/path.ts';
 import { cutOf } from '../../../model/network/paths/path.ts';
 import { listProbes, type ProbeCondition, type ProbeInput } from '../../../model/probes/probes.ts';
@@ -57,6 +58,11 @@ export class States {
   /** Whether a thing has no current data, whatever its findings are. */
   isUnread(thing: Thing): boolean {
     return idsOfWholes(thing).some((id) => this.#unread.has(id));
+  }
+
+  /** Whether a server answers or shows signs of life, whatever the cluster says about it. */
+  isServerRunning(name: string): boolean {
+    return membersByName(this.#facts).get(name)?.answers === true || showsSignsOfLife(this.#facts, name);
   }
 
   /** False if no thing can have a fault, which spares the pages of a large cluster the search for one. */

@@ -32,6 +32,14 @@ function targetOf({ part, subject: { keys, kind } }: DatedFinding): string {
   return part === 'routing' ? (keys[0] ?? '') : '';
 }
 
+/** The instances whose service or address has failed. */
+function listServing(finding: DatedFinding): readonly string[] {
+  const { affects = [], check, subject } = finding;
+  if (check === 'PrefixUnreachable') return affects.map(({ name }) => name);
+  // A load balancer reports the services of other instances.
+  return subject.kind === 'program' || subject.kind === 'dns' ? [] : instancesBehind(finding);
+}
+
 /** Looks up the work that was announced for something itself, whatever the cause of its fault is. */
 export class WorkScope {
   /** Work on the only server, or on each one. */
@@ -67,8 +75,7 @@ export class WorkScope {
     const { keys, kind } = finding.subject;
     if (this.#byThing.has(EVERYTHING.thing) || isOutageOfAll(finding, this.#facts)) return this.ofAllServers;
     if (kind === 'instance' || kind === 'nic') return this.ofInstance(keys.slice(0, 2).join('/'));
-    // A load balancer reports the services of other instances.
-    const serving = kind === 'program' || kind === 'dns' ? [] : instancesBehind(finding);
+    const serving = listServing(finding);
     return serving.length > 0 ? this.#ofInstances(serving) : (this.#ofGuest(finding) ?? this.#ofHost(finding));
   }
 
