@@ -54,24 +54,27 @@ const asSeenByQemu =
     addSample(family, labels.replace('device="sda"', 'device="lxd_root"'), isKnown ? value : 0);
   };
 
+function addDiskIo(addSample: AddSample, labels: string, load: InstanceLoad): void {
+  addSample('lxd_disk_read_bytes_total', labels, load.readBytes);
+  addSample('lxd_disk_reads_completed_total', labels, Math.floor(load.readBytes / 16_384));
+  addSample('lxd_disk_written_bytes_total', labels, load.writtenBytes);
+  addSample('lxd_disk_writes_completed_total', labels, Math.floor(load.writtenBytes / 12_288));
+}
+
 function addInstance(addSample: AddSample, instance: DemoInstance, load: InstanceLoad): void {
   const { cpus, kind, name, project } = instance;
   const labels = formatLabels(labelsOf(instance));
   addSample('lxd_cpu_effective_total', labels, cpus);
   addCpu(addSample, instance, load.cpuSeconds);
-  const hostDevice = isStandalone ? 'nvme0n1' : `rbd${Math.floor(fractionOf(instance.uuid) * 40)}`;
-  const device = kind === 'container' ? hostDevice : 'sda';
-  const diskLabels = formatLabels({ device, ...labelsOf(instance) });
-  addSample('lxd_disk_read_bytes_total', diskLabels, load.readBytes);
-  addSample('lxd_disk_reads_completed_total', diskLabels, Math.floor(load.readBytes / 16_384));
-  addSample('lxd_disk_written_bytes_total', diskLabels, load.writtenBytes);
-  addSample('lxd_disk_writes_completed_total', diskLabels, Math.floor(load.writtenBytes / 12_288));
+  const isOnZfs = isStandalone && kind === 'container';
+  const device = kind === 'container' ? `rbd${Math.floor(fractionOf(instance.uuid) * 40)}` : 'sda';
+  // The kernel does not count the I/O of a container on ZFS.
+  if (!isOnZfs) addDiskIo(addSample, formatLabels({ device, ...labelsOf(instance) }), load);
   // LXD omits the `type` label from the file systems of containers.
   const owner = kind === 'container' ? { name, project } : labelsOf(instance);
-  const filesystem =
-    isStandalone && kind === 'container'
-      ? { device: `local/containers/${name}`, fstype: 'zfs' }
-      : { device: `/dev/${device}`, fstype: 'ext4' };
+  const filesystem = isOnZfs
+    ? { device: `local/containers/${name}`, fstype: 'zfs' }
+    : { device: `/dev/${device}`, fstype: 'ext4' };
   const fsLabels = formatLabels({ ...filesystem, mountpoint: '/', ...owner });
   const freeBytes = load.diskSizeBytes - load.diskUsedBytes;
   addSample('lxd_filesystem_avail_bytes', fsLabels, freeBytes);

@@ -78,12 +78,13 @@ describe('each byte counts once', () => {
   });
 
   test.each([
-    ['container', '/', 'zfs', undefined],
-    ['container', '/', 'ext4', 100],
-    ['container', '/data', 'zfs', 100],
-    ['virtual-machine', '/', 'zfs', 100],
-  ])('disk I/O of a %s with %s on %s is %s', (type, mountpoint, fstype, bytes) => {
-    const labels = `device="",fstype="${fstype}",mountpoint="${mountpoint}",name="c",project="p",type="${type}"`;
+    ['/', 'zfs', ',type="container"', undefined],
+    ['/', 'zfs', '', undefined],
+    ['/', 'ext4', '', 100],
+    ['/data', 'zfs', '', 100],
+    ['/', 'zfs', ',type="virtual-machine"', 100],
+  ])('disk I/O with %s on %s%s is %s', (mountpoint, fstype, typeLabel, bytes) => {
+    const labels = `device="",fstype="${fstype}",mountpoint="${mountpoint}",name="c",project="p"${typeLabel}`;
     const filesystem = `# TYPE incus_filesystem_size_bytes gauge\nincus_filesystem_size_bytes{${labels}} 1e9\n`;
     // The last page lacks the file system.
     const pages = [pageOf('disk', { sda: 1 }) + filesystem, pageOf('disk', { sda: 101 })];

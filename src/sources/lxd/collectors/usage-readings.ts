@@ -72,7 +72,8 @@ function markContainersOnZfs(usage: ReadonlyMap<string, UsageReadings>, text: Bu
   for (const { labels } of readFamily(text, `${metricPrefix}filesystem_size_bytes`)) {
     if (labels.get('fstype') !== 'zfs' || labels.get('mountpoint') !== '/') continue;
     const readings = usage.get(`${labels.get('project')}/${labels.get('name')}`);
-    if (readings) readings.isOnZfs = labels.get('type') === 'container';
+    // Some releases omit the label `type` from the file systems of containers.
+    if (readings) readings.isOnZfs = labels.get('type') !== 'virtual-machine';
   }
 }
 
