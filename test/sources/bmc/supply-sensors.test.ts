@@ -127,7 +127,7 @@ describe('other faults are still reported', () => {
       ['degraded', 'BmcSensorCritical'],
     ],
     ['a fan of the server', { ...lostFeed, FAN1: zero }, ['degraded', 'BmcPsuInputLost', 'BmcSensorCritical']],
-    ['two fans of the server', { FAN1: zero, FAN2: zero }, ['broken', 'BmcSensorCritical BmcSensorCritical']],
+    ['two fans of the server', { FAN1: zero, FAN2: zero }, ['degraded', 'BmcSensorCritical', 'BmcSensorCritical']],
     ['the last supply', { ...lostFeed, 'PSU2 AC Lost': INPUT_LOST }, ['broken', 'BmcPsuInputLost BmcPsuInputLost']],
     ['too much power', { ...lostFeed, PMBPower: tooHigh }, ['degraded', 'BmcPsuInputLost', 'BmcSensorCritical']],
     ['too little power, as a warning', { PMBPower: zero }, ['degraded', 'BmcSensorWarning']],

@@ -3,6 +3,8 @@ import type { MemberLoss, OsdLoss, Redundancy } from './next-failure.ts';
 export function describeRedundancy(row: Redundancy): string {
   const { component, current, expected, faults_tolerated: tolerated, member, minimum, name } = row;
   const subject = [component, member, row.title ?? name].filter((word) => word !== null).join(' ');
+  // The minimum of fans is usually a guess.
+  if (component === 'fan' && tolerated === 0) return `${subject}: ${current} of ${expected} working: no spare is known`;
   const impact = tolerated < 0 ? 'this is an outage' : 'the next failure is an outage';
   return `${subject}: ${current} of ${expected} working, ${minimum} needed: ${impact}`;
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { describeRedundancy } from '../../../../src/model/redundancy/next-failure/next-failure-text.ts';
 import { watch } from '../../../verdict/assessing.ts';
 import { ledgerOf } from './ledger.ts';
 
@@ -63,9 +64,14 @@ test.each([
 test.each([
   ['only a guess needs them', [], 'degraded'],
   ['the BMC needs them', [{ sensor: 'Fan Redundancy', kind: 'fan', state: 'insufficient_resources' }], 'broken'],
-])('if two fans of five stand and %s, the state is not a guess', (_name, redundancies, state) => {
+])('the state if two fans of five stand, and %s', (_name, redundancies, state) => {
   const list = fans('ok', 'ok', 'ok', 'critical', 'critical');
   expect(watch()(bmc({ fans: list, powerOn: true, redundancies }), 5).state).toBe(state);
+});
+
+test('a guess predicts no outage either', () => {
+  const row = { member: 'a', name: null, current: 2, expected: 3, minimum: 2, faults_tolerated: 0 };
+  expect(describeRedundancy({ ...row, component: 'fan' })).toBe('fan a: 2 of 3 working: no spare is known');
 });
 
 test('a switch that answers has enough fans', () => {
