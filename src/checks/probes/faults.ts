@@ -210,7 +210,7 @@ function describeOutages(
   const isOfNetwork =
     new Set(probes.map(({ instances }) => instances[0])).size > 1 && probes.every((probe) => addsToTitle(place, probe));
   const answers = describeAnsweringServers(probes);
-  const ofProxies = adviseOnProxies(probes);
+  const ofProxies = adviseOnProxies(probes, context);
   const starts = describeRecentStarts(probes, Math.min(...probes.map(failedAtMs)), context.facts);
   const clues = [answers, ofProxies?.hint, describeAclsOnPath(probes, context.facts), starts];
   const ofNetwork = isOfNetwork ? 'Check the links, firewalls and routes on their common path' : undefined;

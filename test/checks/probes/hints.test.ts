@@ -70,6 +70,16 @@ test('a refusal at a proxy device points at the device', () => {
   });
 });
 
+test('two probes of one proxy device name it once', () => {
+  const { read } = observe();
+  const observed = (result: object) =>
+    cluster({ ...behindProxyDevice(), results: ['a', 'b'].map((name) => ({ ...site, name, ...result })) });
+  read(observed({}));
+  const { findings } = [1, 2, 3].map(() => read(observed(refused))).at(-1) ?? expect.unreachable();
+  const hint = expect.stringContaining("The proxy device http doesn't listen");
+  expect(findings.filter(({ check }) => check === 'ProbeFailing')).toMatchObject([{ hint }, { hint }]);
+});
+
 test.each([
   ['a proxy device closes the connection', closed, behindProxyDevice()],
   ['a proxy device with NAT refuses', refused, behindProxyDevice({ nat: 'true' })],
