@@ -460,7 +460,7 @@ groups:
             {{ range printf "topk(1, rackwatch_alert_diagnosis_info{alert='InternetUnreachable', cluster=%q, thing=%q})" $labels.cluster $labels.thing | query -}}
             {{ with .Labels.cause }}Cause: {{ . }}. {{ end }}{{ with .Labels.hint }}{{ . }}. {{ end }}{{ with .Labels.affected }}Affected: {{ . }}. {{ end }}{{ end -}}
             No URL answers the requests from inside {{ reReplaceAll "(^| )default/" "$1" $labels.name }}. On its server, check the default route, the DNS,
-            ip_forward, the NAT rules and the firewall.
+            ip_forward, the NAT rules, the firewall and the MTU.
           runbook_url: /runbooks/InternetUnreachable.md
           dashboard_url: /d/rackwatch-probes
           dashboard_panel: "59633" # Faults

@@ -15,11 +15,11 @@ import { type Addition, listAdditions, listTestedAdditions, offerAdditions } fro
 import { findNewBmcs } from './init/ask-bmcs.ts';
 import { offerBridgeDns } from './init/ask-bridge-dns.ts';
 import { askForCephKey } from './init/ask-ceph-key.ts';
-import { offerInternetProbes, parseInternetUrls } from './init/ask-internet.ts';
+import { type InternetSetup, offerInternetProbes, parseInternetUrls } from './init/ask-internet.ts';
 import { askForNotifications, offerWeeklyReport } from './init/ask-notify.ts';
 import { offerProxy } from './init/ask-proxy.ts';
 import { offerRouters, parseRouters } from './init/ask-routers.ts';
-import { askForSites, trySites } from './init/ask-sites.ts';
+import { askForSites } from './init/ask-sites.ts';
 import { logInToBmcs } from './init/bmc-logins.ts';
 import { ConfigFile } from './init/config-file.ts';
 import { sourcesIn } from './init/configured-sources.ts';
@@ -36,11 +36,14 @@ import { mentionPendingKeys } from './init/pending-key.ts';
 import { acceptDefaults, askUser, type Prompt } from './init/prompt.ts';
 import { type Discovery, renderConfig, type Settings } from './init/render.ts';
 import { describeStart, findServiceObstacle, mentionService } from './init/service.ts';
-import { parseSites, type Site } from './init/sites.ts';
+import { SiteSetup } from './init/site-setup.ts';
+import { parseSites } from './init/sites.ts';
 import { offerStart } from './init/start.ts';
 import { describeDiscovery } from './init/summary.ts';
 import { listUnread } from './init/unread.ts';
 import { offerUpdates } from './init/update/index.ts';
+import { offerInternetUpdates } from './init/update/internet.ts';
+import { offerSiteUpdates } from './init/update/sites.ts';
 import { describeMissingAddress } from './listen-address.ts';
 import type { CliOptions } from './options.ts';
 import { endWith, print } from './print.ts';
@@ -111,14 +114,17 @@ async function createConfig(file: string, options: CliOptions, prompt: Prompt, l
   const settings = await withWeeklyReport(answered, prompt, old);
   discovery = await askForLogins({ ...discovery, wantsProbes }, search, prompt, given, keys);
   const vswitches = await offerVswitches(discovery, search, prompt);
-  discovery = await askForServices(discovery, search, prompt, given.sites);
-  const newInternetProbes = await offerInternetProbes(discovery, prompt, {
-    givenUrls: given.urls,
-    old: search.old.probes,
-    keys,
-  });
+  const sites = new SiteSetup(discovery, search, prompt);
+  const internet = { givenUrls: given.urls, old: search.old.probes, keys };
+  const newSites = await sites.add(given.sites ?? (await askForSites(prompt)));
+  discovery = await askForServices(discovery, search, prompt, internet);
   const proxy = await offerProxy(prompt, { folder, old, added: settings.notify, env: process.env });
-  discovery = copyKeys(await keys.install({ ...discovery, newInternetProbes }, saved), folder);
+  if (search.old.probes) {
+    await offerSiteUpdates(saved, sites, search, prompt);
+    discovery = await offerInternetUpdates(saved, discovery, prompt, internet);
+  }
+  discovery = { ...discovery, newSites: [...newSites, ...(await sites.offerOtherDomains())] };
+  discovery = copyKeys(await keys.install(discovery, saved), folder);
   const result = writeConfig(saved, discovery, { ...settings, ...(proxy && { proxy }) }, [
     ...additions,
     ...listTestedAdditions(discovery, search.old),
@@ -194,11 +200,15 @@ async function offerVswitches(discovery: Discovery, { lookups, old }: Search, pr
   return offerAdditions([{ path: ['sources', 'ovn', 'vswitches'], entries }], prompt);
 }
 
-async function askForServices(discovery: Discovery, search: Search, prompt: Prompt, given?: readonly Site[]) {
-  const sites = given ?? (await askForSites(prompt));
-  const newSites = await trySites(sites, discovery, search, prompt);
+async function askForServices(
+  discovery: Discovery,
+  search: Search,
+  prompt: Prompt,
+  internet: InternetSetup,
+): Promise<Discovery> {
   const newResolvers = await offerBridgeDns(discovery, search, prompt);
-  return { ...discovery, newSites, newResolvers };
+  const newInternetProbes = await offerInternetProbes(discovery, prompt, internet);
+  return { ...discovery, newResolvers, newInternetProbes };
 }
 
 /** @returns sentences about the change */

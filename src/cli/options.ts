@@ -47,7 +47,7 @@ export const options = {
   internet: {
     multiple: true,
     value: 'URL',
-    help: 'check from one instance per network that this URL answers; give two unrelated ones',
+    help: 'check from two instances per network that this URL answers; give two unrelated ones',
   },
   for: {
     value: 'SETUP',

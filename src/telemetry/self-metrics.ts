@@ -88,7 +88,7 @@ const metrics = {
     labels: ['check', 'thing', 'cause_check', 'cause_thing'],
   }),
   findingAffects: info('rackwatch_finding_affects_info', {
-    help: 'Pools, instances and volumes that a finding may affect, at most 50 per finding.',
+    help: 'Pools, networks, instances and volumes that a finding may affect, at most 50 per finding.',
     labels: ['check', 'thing', 'affected', 'name'],
   }),
   plannedWork: gauge('rackwatch_planned_work_end_timestamp_seconds', {

@@ -1,5 +1,6 @@
 import { knownInstances } from '../../model/instances/index-of-instances.ts';
 import { knowsNetworks } from '../../model/network/index-of-networks.ts';
+import { bootEndOf } from '../../model/probes/boot.ts';
 import type { PlacedProbe } from '../../model/probes/probes.ts';
 import { listProbes, reasonOf } from '../../model/probes/probes.ts';
 import { probeTargets } from '../../model/probes/targets.ts';
@@ -16,7 +17,7 @@ import { maxAgeMsOf } from '../framework/missing-input.ts';
 import { findSilentServers } from '../watching/silent-servers.ts';
 import { isPlanned, prepareCauses } from './causes.ts';
 import { groupByStart } from './episodes.ts';
-import { describeAclsOnPath, describeAnsweringServers, describeRecentStarts } from './hints.ts';
+import { adviseOnPublicNames, describeAclsOnPath, describeAnsweringServers, describeRecentStarts } from './hints.ts';
 import { locateOutage } from './place.ts';
 import { adviseOnProxies } from './proxy-devices.ts';
 import { probeTitle } from './titles.ts';
@@ -25,14 +26,6 @@ export const maxLosses = countLimit(
   3,
   `Maximum number of separate losses of a probe within ${LOSS_ROUNDS.kept} rounds.`,
 );
-
-const bootEndOf = ({ instances }: PlacedProbe): number =>
-  Math.max(
-    0,
-    ...instances.map(({ lastUsedAt }) =>
-      lastUsedAt === undefined ? 0 : 1000 * lastUsedAt + timing.finding.serviceStart,
-    ),
-  );
 
 /** A round that starts later confirms a failure. The last one may be from before a repair, or an instance may boot. */
 export const inALaterRound: DelayRule = ({ thing }, circumstances) => {
@@ -65,16 +58,23 @@ export const findProbeFaults: Find = (context) => {
   const { causesOf, failedAtMs, suspectsOf } = prepareCauses(context);
   const lost = new Set(findSilentServers(context)?.lostProbes);
   const ofServers = context.findings.filter(({ silence }) => silence);
-  const causes = new Map(faulty.map((probe) => [probe, [...causesOf(probe), ...(lost.has(probe) ? ofServers : [])]]));
+  const listCauses = (probe: PlacedProbe) => [...causesOf(probe), ...(lost.has(probe) ? ofServers : [])];
+  const causes = new Map(faulty.map((probe) => [probe, listCauses(probe.failingOrigin ?? probe)]));
   const unexplained = faulty.filter((probe) => causes.get(probe)?.length === 0);
   const failing = unexplained.filter((probe) => probe.failure && !mayHaveUnreadCause(probe, context));
-  const episodes = groupByStart(failing, failedAtMs);
+  const episodes = groupByStart(
+    failing.filter(({ failingOrigin }) => !failingOrigin),
+    failedAtMs,
+  );
   const suspects = new Map<PlacedProbe, readonly Finding[]>();
   for (const episode of episodes) for (const probe of episode) suspects.set(probe, suspectsOf(probe, episode));
   const lacksSuspect = (probe: PlacedProbe) => suspects.get(probe)?.length === 0;
   const faults: readonly NamedFault[] = [
     ...[...causes].flatMap(([probe, own]) => (own.length > 0 ? describeEffect(probe, own, context) : [])),
     ...[...suspects].flatMap(([probe, own]) => (own.length > 0 ? describeSuspected(probe, own) : [])),
+    ...failing.flatMap((probe) =>
+      probe.failingOrigin ? describeSuspected(probe, [{ thing: probe.failingOrigin.thing.id }]) : [],
+    ),
     ...episodes.flatMap((episode) => describeOutages(episode.filter(lacksSuspect), failedAtMs, context)),
     ...unexplained.filter(isLossy).map((probe) => ({
       check: 'ProbeLosingRequests' as const,
@@ -158,7 +158,7 @@ const describeUnavailable = (probe: PlacedProbe) => ({
 });
 
 /** The alerts of such causes are only warnings, so the probe keeps its own. It also waits for its second round. */
-const describeSuspected = (probe: PlacedProbe, suspects: readonly Finding[]): NamedFault => ({
+const describeSuspected = (probe: PlacedProbe, suspects: readonly Pick<Finding, 'thing'>[]): NamedFault => ({
   check: 'ProbeFailing',
   ...fieldsOf(probe),
   ...describeUnavailable(probe),
@@ -209,14 +209,16 @@ function describeOutages(
   // The services of different instances do not fail together by themselves.
   const isOfNetwork =
     new Set(probes.map(({ instances }) => instances[0])).size > 1 && probes.every((probe) => addsToTitle(place, probe));
-  const answers = describeAnsweringServers(probes);
-  const ofProxies = adviseOnProxies(probes, context);
+  const ofNames = adviseOnPublicNames(probes, context);
+  // An error that only the public name returns is not from the application.
+  const answers = ofNames ? undefined : describeAnsweringServers(probes);
+  const ofEntrance = ofNames ?? adviseOnProxies(probes, context);
   const starts = describeRecentStarts(probes, Math.min(...probes.map(failedAtMs)), context.facts);
-  const clues = [answers, ofProxies?.hint, describeAclsOnPath(probes, context.facts), starts];
+  const clues = [answers, ofEntrance?.hint, describeAclsOnPath(probes, context.facts), starts];
   const ofNetwork = isOfNetwork ? 'Check the links, firewalls and routes on their common path' : undefined;
   const action = answers
     ? `Check the application behind ${enumerate(probes.map(({ name }) => name))}, and the services that it needs`
-    : (ofProxies?.action ?? ofNetwork);
+    : (ofEntrance?.action ?? ofNetwork);
   return probes.map((probe) => ({
     check: 'ProbeFailing',
     action,

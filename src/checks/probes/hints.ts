@@ -3,7 +3,8 @@ import { MINUTE_MS } from '../../engine/units.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { instanceName, knownInstances } from '../../model/instances/index-of-instances.ts';
 import { networkOfNic } from '../../model/network/index-of-networks.ts';
-import type { PlacedProbe } from '../../model/probes/probes.ts';
+import { listProbes, type PlacedProbe, type ProbeInput } from '../../model/probes/probes.ts';
+import { originsOf } from '../../model/probes/site-probes.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { enumerate } from '../framework/finding.ts';
 
@@ -23,6 +24,19 @@ export function describeAnsweringServers(probes: readonly PlacedProbe[]): string
   if (!probes.every(hasServerError)) return undefined;
   const names = [...new Set(probes.flatMap(({ instances }) => instances.filter(isRunning).map(instanceName)))];
   return `The web server${names.length > 0 ? ` in ${enumerate(names)}` : ''} itself answers`;
+}
+
+/** Undefined unless all probes are of public names whose sites still work at their published ports. */
+export function adviseOnPublicNames(probes: readonly PlacedProbe[], input: ProbeInput) {
+  const worksAtOrigin = (probe: PlacedProbe) => {
+    const origins = originsOf(probe, listProbes(input));
+    return origins.length > 0 && origins.every(({ condition }) => condition === 'passes');
+  };
+  if (!probes.every(worksAtOrigin)) return undefined;
+  return {
+    hint: 'The site still works at its published port',
+    action: `Check the DNS records, the router and any CDN in front of ${enumerate(probes.map(({ name }) => name))}`,
+  };
 }
 
 /** Names the instances on the servers of the probes that were started around their last success, the last one first. */

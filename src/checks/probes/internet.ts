@@ -1,7 +1,14 @@
 import { MINUTE_MS } from '../../engine/units.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { instancesByName } from '../../model/instances/index-of-instances.ts';
-import { cannotResolve, isProven, listInternetResults, networkNameOf } from '../../model/probes/internet.ts';
+import {
+  cannotResolve,
+  isProven,
+  lacksOnlyIpv4,
+  listInternetResults,
+  networkNameOf,
+  networkThingOf,
+} from '../../model/probes/internet.ts';
 import { thingOf } from '../../model/things.ts';
 import { timing } from '../../model/timing.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
@@ -35,8 +42,25 @@ const untilThirdRound: DelayRule = ({ name }, circumstances) => {
   return { afterMs: nowMs - sinceMs + MINUTE_MS, state: 'info', explainsNothing: true };
 };
 
-const describeProblem = (results: readonly InternetResult[]): string =>
-  results.every(cannotResolve) ? "can't resolve names" : "can't reach the internet";
+function describeProblem(results: readonly InternetResult[]): string {
+  if (results.every(cannotResolve)) return "can't resolve names";
+  // A program that tries only one address fails completely, while its neighbours show that IPv6 works.
+  return results.some(lacksOnlyIpv4) ? "can't reach the internet over IPv4" : "can't reach the internet";
+}
+
+/** The network of the instance, unless another probing instance on it shows that only this one has the fault. */
+function listAffected({ facts }: CheckContext, failing: InternetResult, instance: InstanceFacts) {
+  const network = networkThingOf(facts, instance);
+  const isWorkingNeighbour = (other: InternetResult) => {
+    const neighbour = instancesByName(facts).get(other.instance);
+    if (other === failing || !neighbour || !isRunning(neighbour)) return false;
+    if (networkThingOf(facts, neighbour)?.id !== network?.id) return false;
+    if (other.obstacle?.kind === 'unread') return (other.passedAtMs ?? 0) > (failing.passedAtMs ?? 0);
+    return isProven(other) && other.failedRounds < ROUNDS;
+  };
+  if (!network || listInternetResults(facts).some(isWorkingNeighbour)) return [];
+  return [{ thing: network.id, name: network.keys.join('/') }];
+}
 
 function findCutOffInstances(context: CheckContext): readonly Fault[] {
   const failing = listFailing(context);
@@ -56,9 +80,12 @@ function findCutOffInstances(context: CheckContext): readonly Fault[] {
       name: result.instance,
       text: `${result.instance}${instance ? describePlace(instance) : ''} ${describeProblem([result])}`,
       plural,
-      details: [`It gets no answer from ${enumerate(result.results.map(({ url }) => url))}.`],
+      details: [
+        `It gets no answer${lacksOnlyIpv4(result) ? ' over IPv4' : ''} from ${enumerate(result.results.map(({ url }) => url))}.`,
+      ],
       ...(instance && {
         member: instance.member,
+        affects: listAffected(context, result, instance),
         possibleCauses: causesOfWayOut(instance, result.passedAtMs).map(({ thing }) => thing),
       }),
     };
@@ -81,7 +108,7 @@ const lacksResult: LacksInput = ({ isUnconfirmed, name }, { facts }) => {
 
 export const internetUnreachable = defineFault({
   name: 'InternetUnreachable',
-  action: 'Check the routes, DNS, forwarding, NAT, ACLs, firewall and any proxy on the way out of NAME',
+  action: 'Check the routes, DNS, forwarding, NAT, ACLs, firewall, MTU and any proxy on the way out of NAME',
   inputs: ['internet-probe'],
   metrics: ['rackwatch_probe_internet_success'],
   delays: [untilThirdRound],
@@ -95,7 +122,7 @@ export const internetUnreachable = defineFault({
     summary: template`{{ $labels.name }} can't reach the internet`,
     description: template`
       No URL answers the requests from inside {{ $labels.name }}. On its server, check the default route, the DNS,
-      ip_forward, the NAT rules and the firewall.
+      ip_forward, the NAT rules, the firewall and the MTU.
     `,
     dashboard: ['rackwatch-probes', 'Faults'],
   },

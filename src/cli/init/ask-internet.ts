@@ -1,23 +1,23 @@
-import { withoutDefaultProject } from '../../checks/framework/lone-project.ts';
 import { describeError } from '../../engine/errors.ts';
 import { describeUnmonitored, listInternetResults } from '../../model/probes/internet.ts';
-import type { Instance } from '../../protocols/lxd/api.ts';
-import { listInstances } from '../../protocols/lxd/instance-list.ts';
 import { isInstanceName, MAX_URLS_OF_INSTANCE, type ProbesConfig, withProject } from '../../sources/probes/config.ts';
 import { areOfSeveralHosts, MAX_PROBING_INSTANCES } from '../../sources/probes/facts.ts';
 import { print } from '../print.ts';
 import { printable } from '../printable.ts';
 import type { KeySetup } from './keys/index.ts';
-import { connectTo } from './lxd-access.ts';
 import { Progress } from './progress.ts';
 import type { Prompt } from './prompt.ts';
 import { type Discovery, lxdKeys, type NewInternetProbes } from './render.ts';
 import { parseSites } from './sites.ts';
+import { suggestInstances } from './suggest-instances.ts';
 import { parseSource, trySource } from './try-source.ts';
 
-/** A bare name gets plain HTTP, which every program supports. @throws unless these are URLs of at least two hosts */
+/**
+ * A bare name gets HTTPS, because its handshake needs packets of full size, as a download does.
+ * @throws unless these are URLs of at least two hosts
+ */
 export function parseInternetUrls(texts: readonly string[]): readonly string[] {
-  const urls = parseSites(texts).map((site) => site.at(-1) as URL);
+  const urls = parseSites(texts).map(([url]) => url);
   if (urls.some(({ hash, search }) => hash || search))
     throw new Error('a URL for instances must have no query, because other users of the server can see it');
   if (!areOfSeveralHosts(urls))
@@ -30,7 +30,7 @@ export function parseInternetUrls(texts: readonly string[]): readonly string[] {
 async function askForUrls({ lxd }: Discovery, prompt: Prompt, old?: ProbesConfig): Promise<readonly string[]> {
   if (!prompt.isInteractive || lxd.rights.scope === 'read-only' || old?.targets.some(({ from }) => from)) return [];
   print(
-    'rackwatch can check that your instances reach the internet. It then runs curl or wget in one instance per network, once a minute.',
+    'rackwatch can check that your instances reach the internet. It then runs curl or wget in two instances per network, once a minute.',
   );
   for (;;) {
     const answer = await prompt.ask('URLs of two unrelated sites for this check (separate them with a space)', 'none');
@@ -43,7 +43,7 @@ async function askForUrls({ lxd }: Discovery, prompt: Prompt, old?: ProbesConfig
   }
 }
 
-interface Options {
+export interface InternetSetup {
   readonly givenUrls: readonly string[] | undefined;
   readonly keys: KeySetup;
   readonly old: ProbesConfig | undefined;
@@ -53,12 +53,13 @@ interface Options {
 export async function offerInternetProbes(
   discovery: Discovery,
   prompt: Prompt,
-  { givenUrls, keys, old }: Options,
+  setup: InternetSetup,
 ): Promise<NewInternetProbes | undefined> {
+  const { givenUrls, old } = setup;
   const urls = givenUrls ?? (await askForUrls(discovery, prompt, old));
   if (urls.length === 0) return undefined;
   const known = new Set(old?.targets.flatMap(({ from }) => from ?? []));
-  const suggested = (await suggestInstances(discovery, known)).slice(0, MAX_PROBING_INSTANCES - known.size);
+  const suggested = (await suggestInstances(discovery, known)).map(({ name }) => name);
   const answer = await prompt.ask('Instances to send them from', printable(suggested.join(' ')) || 'none');
   const names = /^(none|no?)$/i.test(answer) ? [] : [...new Set(answer.split(/[\s,]+/).filter(Boolean))];
   const added = names.filter((name) => !known.has(withProject(name)));
@@ -69,60 +70,46 @@ export async function offerInternetProbes(
       : 'write NAME or PROJECT/NAME';
     print(printable(`! ${name} was not added: ${problem}.`));
   }
-  if (added.length === 0)
-    print('– No internet probe was added: each network with a running instance has one, or you chose none.');
-  const passing = chosen.length > 0 ? await tryInstances(chosen, urls, discovery, keys, old) : [];
-  if (passing.length === 0) return undefined;
-  return { targets: passing.flatMap((from) => urls.map((url) => ({ url, from }))), needsAccess: !old?.lxd };
+  if (added.length === 0) print('– No internet probe was added: each network has enough of them, or you chose none.');
+  return addInstances(
+    chosen.flatMap((from) => urls.map((url) => ({ url, from }))),
+    discovery,
+    setup,
+  );
 }
 
-async function tryInstances(
-  names: readonly string[],
-  urls: readonly string[],
+type Targets = NewInternetProbes['targets'];
+
+/** Tries the probes, and prints the result for each instance. @returns the probes of the instances that have passed */
+export async function addInstances(
+  targets: Targets,
   discovery: Discovery,
-  keys: KeySetup,
-  old?: ProbesConfig,
-) {
-  const targets = names.flatMap((from) => urls.map((url) => ({ url, from })));
+  setup: InternetSetup,
+): Promise<NewInternetProbes | undefined> {
+  const problems = await findProblems(targets, discovery, setup);
+  for (const name of new Set(targets.map(({ from }) => from))) {
+    const problem = problems.get(name);
+    print(printable(problem ? `! ${name} was not added: ${problem}.` : `✓ ${name} reaches the internet.`));
+  }
+  if (problems.values().some((problem) => problem.includes('https://')))
+    print('  If HTTP works there, check the MTU and port 443, and set environment.https_proxy if you use a proxy.');
+  const passing = targets.filter(({ from }) => !problems.has(from));
+  return passing.length > 0 ? { targets: passing, needsAccess: !setup.old?.lxd } : undefined;
+}
+
+/** Runs the probes once. @returns why an instance has not passed, by its `from` */
+export async function findProblems(targets: Targets, discovery: Discovery, { keys, old }: InternetSetup) {
+  const problems = new Map<string, string>();
+  const names = [...new Set(targets.map(({ from }) => from))];
+  if (names.length === 0) return problems;
   const settings = parseSource<ProbesConfig>('probes', { lxd: lxdKeys(discovery), targets });
   const lxd = await keys.forPrograms(discovery, names.map(withProject), old?.lxd ?? settings.lxd ?? {});
   const trial = trySource('probes', { ...settings, lxd });
   const { facts, unread } = await new Progress().watch('instances', trial);
-  return names.filter((name) => {
+  for (const name of names) {
     const result = facts && listInternetResults(facts).find(({ instance }) => instance === withProject(name));
     const problem = result ? describeUnmonitored(result) : (unread[0]?.reason ?? 'it has not answered in time');
-    print(printable(problem ? `! ${name} was not added: ${problem}.` : `✓ ${name} reaches the internet.`));
-    return !problem;
-  });
+    if (problem) problems.set(name, problem);
+  }
+  return problems;
 }
-
-/** One running instance for each network that has no probe yet. */
-async function suggestInstances({ access, lxd }: Discovery, known: ReadonlySet<string>) {
-  const cluster = connectTo(access);
-  const list = new Progress().attempt('instances', (signal) => listInstances(cluster, { signal, brief: true }));
-  const instances = (await list.finally(() => cluster.close())) ?? [];
-  const networkOf = ({ expanded_devices: devices, project }: Instance): string | undefined => {
-    const [nic, ...others] = Object.values(devices ?? {}).filter(({ type }) => type === 'nic');
-    const name = nic?.['network'] ?? nic?.['parent'];
-    const isOfProject = lxd.layerUsers.networks?.some(
-      (network) => network.project === project && network.name === name,
-    );
-    return name && others.length === 0 ? `${isOfProject ? project : 'default'}/${name}` : undefined;
-  };
-  const nameOf = ({ name, project }: Instance) => `${project}/${name}`;
-  const candidates = instances.filter(
-    (instance) => instance.status === 'Running' && !instance.ephemeral && networkOf(instance),
-  );
-  return [...Map.groupBy(candidates.toSorted(mostSuitableFirst), networkOf).values()]
-    .filter((ofNetwork) => !ofNetwork.some((instance) => known.has(nameOf(instance))))
-    .flatMap((ofNetwork) => ofNetwork.slice(0, 1).map((instance) => withoutDefaultProject(nameOf(instance))));
-}
-
-/** A container needs no agent. Among those, the one that has run for longest comes first, and then the oldest. */
-const mostSuitableFirst = (a: Instance, b: Instance): number =>
-  Number(b.type === 'container') - Number(a.type === 'container') ||
-  Math.trunc((Date.parse(a.last_used_at ?? '') - Date.parse(b.last_used_at ?? '')) / SAME_BOOT_MS) ||
-  Date.parse(a.created_at ?? '') - Date.parse(b.created_at ?? '');
-
-/** Instances that have started within this time have probably started with their server. */
-const SAME_BOOT_MS = 600_000;

@@ -6,7 +6,7 @@ import { listWebPorts, type WebPort } from '../../model/probes/sites.ts';
 import type { Network } from '../../protocols/probe/network.ts';
 import type { Attempt } from '../../protocols/probe/result.ts';
 import { partsOfUrl } from '../../sources/probes/config.ts';
-import { type Answer, askForStartPage, isSameSite, knowsName, tryAsProbe } from './site-answers.ts';
+import { type Answer, askForStartPage, isSameSite, knowsName, tryAsProbe, tryAsVisitor } from './site-answers.ts';
 
 export interface SiteSearch {
   /** Undefined if LXD or Incus could not be read. */
@@ -28,6 +28,8 @@ export interface Route {
 
 export interface SiteTrial {
   readonly route: Route;
+  /** If `route` goes to a published port, and the site works at its address in DNS too: that route. */
+  readonly publicRoute?: Route | undefined;
   /** The answer of a published port has shown that it serves this site. */
   readonly isProven: boolean;
   /** Published ports that may serve the site, if it doesn't answer at its address in DNS and none is proven. */
@@ -60,7 +62,10 @@ export async function locateSite(url: URL, search: SiteSearch): Promise<SiteTria
     .filter(({ route }) => result.failure || !route.result.failure);
   const proven = distinctRoutes(usable.filter(({ isProven }) => isProven).map(({ route }) => route));
   const [only, other] = proven;
-  if (only && !other) return { route: only, isProven: true, guesses: [] };
+  if (only?.address && !other) {
+    const worksByName = await tryAsVisitor(url, { url: only.url, address: only.address }, network, result);
+    return { route: only, publicRoute: worksByName && direct, isProven: true, guesses: [] };
+  }
   if (status !== undefined) return { route: direct, isProven: false, guesses: [] };
   const passing = usable.map(({ route }) => route).filter((route) => !route.result.failure);
   return { route: direct, isProven: false, guesses: only ? proven : distinctRoutes(passing) };

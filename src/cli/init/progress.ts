@@ -18,6 +18,7 @@ export type Subject =
   | 'Ceph instances'
   | 'routers'
   | 'published ports'
+  | 'websites'
   | 'server UUIDs'
   | 'node_exporter'
   | 'Ceph'

@@ -38,7 +38,8 @@ export interface NewBmcs {
 }
 
 /** An entry of `sources.probes.targets`. With an address, its name would otherwise change with that address. */
-export type SiteEntry = string | { readonly url: string; readonly name: string; readonly address: string };
+export type SiteEntry =
+  string | { readonly url: string; readonly name: string; readonly address?: string; readonly status?: number };
 
 export interface NewInternetProbes {
   readonly targets: readonly { readonly url: string; readonly from: string }[];

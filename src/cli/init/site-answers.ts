@@ -54,6 +54,26 @@ export const isSameSite = (a: Answer, b: Answer): boolean =>
   (a.certificate === undefined ? a.bodyDigest === b.bodyDigest : a.certificate === b.certificate);
 
 /**
+ * Tries the public URL of a site that a published port serves. A router without hairpin NAT can answer there with its
+ * own login page, which it does for every name.
+ * @returns the result, if that site answers and passes
+ */
+export async function tryAsVisitor(
+  site: URL,
+  port: { readonly url: URL; readonly address: string },
+  network: Network,
+  known?: Attempt,
+): Promise<Attempt | undefined> {
+  const result = known ?? (await tryAsProbe(site, undefined, network));
+  const { address = '', certificate, failure } = result;
+  if (failure) return undefined;
+  if (certificate) return result;
+  const inDns = await askForStartPage(site, address, network);
+  const isSame = isSameSite(inDns, await askForStartPage(port.url, port.address, network));
+  return isSame || (await knowsName(site, inDns, address, network)) ? result : undefined;
+}
+
+/**
  * Whether the server treats the name of the site differently from names that it doesn't know. It asks for two such
  * names, because a default page can differ for each request.
  */

@@ -13,12 +13,18 @@ import { isRunning } from '../cluster-view.ts';
 import { knownInstances } from '../instances/index-of-instances.ts';
 import { currentList } from '../known-list.ts';
 import { hasOnlyDefaultProject } from '../members/cluster-size.ts';
+import { networkOfNic } from '../network/index-of-networks.ts';
+import { type Thing, thingId, thingOf } from '../things.ts';
 import type { NotVerified } from '../watching/not-verified/item.ts';
 
 /* The probes that run inside instances, and test their way to the internet. */
 
 export const isInternetFault = ({ check }: { readonly check: string }): boolean =>
   check === ('InternetUnreachable' satisfies FaultName);
+
+/** Whether the fault of an instance stands for its whole network, because no other probe on it shows the opposite. */
+export const cutsOffNetwork = (fault: { readonly check: string; readonly affects?: readonly { thing: string }[] }) =>
+  isInternetFault(fault) && fault.affects?.some(({ thing }) => thing.startsWith(thingId('network', ''))) === true;
 
 export const listInternetResults = (facts: FactsView): readonly InternetResult[] =>
   currentList(facts, probesFacts, 'internet');
@@ -41,6 +47,9 @@ export function probesOnlyInternet(facts: FactsView): boolean {
 export const cannotResolve = ({ results }: InternetResult): boolean =>
   results.every(({ failure }) => failure === 'resolve');
 
+export const lacksOnlyIpv4 = ({ results }: InternetResult): boolean =>
+  results.some(({ failure }) => failure === 'ipv4');
+
 /** Why its result doesn't count. Undefined if it does. */
 export function describeUnmonitored(result: InternetResult): string | undefined {
   if (result.obstacle || isProven(result)) return result.obstacle?.reason;
@@ -50,13 +59,27 @@ export function describeUnmonitored(result: InternetResult): string | undefined 
     : 'only one of its URLs was tested';
 }
 
+const urlResultTexts = {
+  resolve: "can't resolve the name",
+  connect: 'gets no answer',
+  ipv4: 'gets no answer over IPv4',
+  none: 'gets an answer',
+};
+
 /** Completes a sentence about the instance, for one of its URLs. */
-export const describeUrlResult = ({ failure }: Pick<UrlResult, 'failure'>): string =>
-  ({ resolve: "can't resolve the name", connect: 'gets no answer', none: 'gets an answer' })[failure ?? 'none'];
+export const describeUrlResult = ({ failure }: Pick<UrlResult, 'failure'>): string => urlResultTexts[failure ?? 'none'];
 
 /** Undefined if it has several, because its routes decide which one a request takes. */
 export function networkNameOf({ nics, parentBridges = [] }: InstanceFacts): string | undefined {
   return nics.length === 1 ? (nics[0]?.network ?? parentBridges[0]) : undefined;
+}
+
+/** Unlike `networkNameOf`, it tells apart the networks of different projects. */
+export function networkThingOf(facts: FactsView, instance: InstanceFacts): Thing | undefined {
+  const [nic] = instance.nics;
+  const name = networkNameOf(instance);
+  if (!nic || !name) return undefined;
+  return thingOf('network', networkOfNic(facts, instance, nic)?.project ?? 'default', name);
 }
 
 const remedies: Readonly<Record<Obstacle['kind'], string>> = {

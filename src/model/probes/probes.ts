@@ -18,6 +18,7 @@ import { thingOf } from '../things.ts';
 import type { NotVerified } from '../watching/not-verified/item.ts';
 import type { Publication } from './published.ts';
 import { isLoopback, isRoutable, listPublications, mappingsOf } from './published.ts';
+import { linkSiteProbes } from './site-probes.ts';
 import { type Candidate, devicesOf, listCandidates, probeTargets } from './targets.ts';
 
 /**
@@ -37,6 +38,8 @@ export interface PlacedProbe extends ProbeResult {
   readonly instances: readonly InstanceFacts[];
   /** The HAProxy backends to which these instances may pass the probe's requests. */
   readonly backends: readonly Backend[];
+  /** For the probe of a site's public name: the probe of its published port, if both fail for the same reason. */
+  readonly failingOrigin?: PlacedProbe;
 }
 
 export const probeThing = (name: string): Thing => thingOf('probe', name);
@@ -143,7 +146,7 @@ export interface ProbeInput {
 }
 
 export function listProbes({ facts, hasSeen }: ProbeInput): readonly PlacedProbe[] {
-  const probes = placed.get(facts) ?? placeProbes(facts, hasSeen);
+  const probes = placed.get(facts) ?? linkSiteProbes(placeProbes(facts, hasSeen));
   placed.set(facts, probes);
   return probes;
 }

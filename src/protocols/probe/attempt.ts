@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import { isIP, type Socket } from 'node:net';
 import { waitAtMost } from '../../engine/clock.ts';
+import { WebUrl } from '../http/web-url.ts';
 import { readBody } from './body.ts';
 import { askHttp, type HttpQuestion } from './http.ts';
 import type { Network } from './network.ts';
@@ -155,8 +156,12 @@ class Connection {
       if ('reason' in socket) return socket;
       const response = await this.#wait(askHttp(socket, question));
       const target = http.followsRedirects ? redirectOf(response, url) : undefined;
-      if (target === 'elsewhere') this.result.redirectsElsewhere = true;
-      if (!(target instanceof URL)) return this.#judge(response, http);
+      if (!target) return this.#judge(response, http);
+      if (target === 'invalid' || target.hostname !== url.hostname) {
+        this.result.redirectsElsewhere = true;
+        if (WebUrl.canParse(String(target))) this.result.redirectTarget = new WebUrl(String(target));
+        return this.#judge(response, http);
+      }
       if (this.redirects === MAX_REDIRECTS) {
         this.result.status = Number(response.statusCode);
         return { step: 'status', reason: `still redirects after ${MAX_REDIRECTS} steps, as in a loop` };

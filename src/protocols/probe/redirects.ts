@@ -7,17 +7,17 @@ export const MAX_REDIRECTS = 10;
 
 const redirectStatuses = [301, 302, 303, 307, 308];
 
-/** The target of a redirect: `elsewhere` unless it is an HTTP URL with the same host name. */
-export function redirectOf({ headers, statusCode = 0 }: IncomingMessage, from: URL): URL | 'elsewhere' | undefined {
+/** The target of a redirect, or `invalid` unless that is an HTTP URL. */
+export function redirectOf({ headers, statusCode = 0 }: IncomingMessage, from: URL): URL | 'invalid' | undefined {
   if (!redirectStatuses.includes(statusCode) || !headers.location) return undefined;
   // Node returns one character per byte, which `URL` would encode as two.
   const location = headers.location.replaceAll(
     /[\x80-\xff]/g,
     (byte) => `%${byte.charCodeAt(0).toString(16).toUpperCase()}`,
   );
-  if (!URL.canParse(location, from.href)) return 'elsewhere';
+  if (!URL.canParse(location, from.href)) return 'invalid';
   const target = new URL(location, from);
-  return /^https?:$/.test(target.protocol) && target.hostname === from.hostname ? target : 'elsewhere';
+  return /^https?:$/.test(target.protocol) ? target : 'invalid';
 }
 
 /** The requests of one attempt, with the cookies that they have received. All go to one host name. */

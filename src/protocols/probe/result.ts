@@ -1,3 +1,4 @@
+import type { WebUrl } from '../http/web-url.ts';
 import type { ServedCertificate } from '../tls/certificate-facts.ts';
 
 /** The phases of blackbox_exporter: `processing` ends with the headers of the response. */
@@ -23,8 +24,10 @@ export interface Attempt {
   readonly seconds: Partial<Record<Phase, number>>;
   address?: string;
   status?: number;
-  /** The last answer is a redirect to another host, which is not tested. */
+  /** The last answer is a redirect to another host, which this attempt has not tested. */
   redirectsElsewhere?: boolean;
+  /** Where that redirect leads, if it is an HTTP URL. */
+  redirectTarget?: WebUrl;
   /** The one of the verified chains that expires first. */
   certificate?: ServedCertificate | undefined;
   failure?: ProbeFailure | undefined;

@@ -32,6 +32,8 @@ export interface ProbeTarget {
   readonly port: number;
   /** Only for a derived probe: the id of the forward, load balancer or proxy device that it tests. */
   readonly owner?: string;
+  /** It connects to a configured address, instead of the one in DNS. */
+  readonly bypassesDns?: boolean;
   /** A process on the server accepts the connections, and not the instance. */
   readonly isProxied?: boolean;
 }
@@ -51,7 +53,8 @@ export interface ProbeResult extends ProbeTarget, Readonly<Attempt> {
 
 export interface UrlResult {
   readonly url: string;
-  readonly failure?: 'resolve' | 'connect' | undefined;
+  /** `ipv4`: the URL has answered over IPv4 before, and now only answers over IPv6. */
+  readonly failure?: 'resolve' | 'connect' | 'ipv4' | undefined;
   readonly hasPassed: boolean;
 }
 

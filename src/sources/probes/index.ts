@@ -3,13 +3,12 @@ import { openCluster } from '../../config/lxd-access.ts';
 import { defineSource, type OpenSource, type TargetSettings, type TargetSpec } from '../../engine/source.ts';
 import { LxdExec } from '../../protocols/lxd/exec.ts';
 import { attempt } from '../../protocols/probe/attempt.ts';
-import { LIMIT_SECONDS } from '../../protocols/probe/guest-programs.ts';
 import { type Network, systemNetwork } from '../../protocols/probe/network.ts';
 import { internet, waitForRounds } from './collectors/internet.ts';
 import { type ProbeGroup, results, shareOf } from './collectors/results.ts';
 import { listUrlsByInstance, type ProbesConfig, probesConfig } from './config.ts';
 import { INTERNET_TARGET, type ProbesFacts, type ProbeTarget } from './facts.ts';
-import { InternetProbe } from './internet-probe.ts';
+import { InternetProbe, ROUND_SECONDS } from './internet-probe.ts';
 import { Probe, type Send } from './probe.ts';
 import { planConfigured, planDerived } from './requests.ts';
 
@@ -89,7 +88,7 @@ function openInternetProbes(config: ProbesConfig, send: Send) {
     target: { name: INTERNET_TARGET, scope: 'internet', background: true, client },
     async close() {
       // Only a request that has ended can delete its output on the server.
-      await waitForRounds(fromInstances, 1000 * (2 * LIMIT_SECONDS + 1));
+      await waitForRounds(fromInstances, 1000 * (ROUND_SECONDS + 1));
       await cluster.close();
     },
   };

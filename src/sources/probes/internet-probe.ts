@@ -1,18 +1,18 @@
 import type { Clock, MonotonicMs } from '../../engine/clock.ts';
-import { codeOf, describeError } from '../../engine/errors.ts';
-import { systemMessage } from '../../engine/plain-text.ts';
-import type { GuestOptions, LxdExec } from '../../protocols/lxd/exec.ts';
-import { type GuestProgram, guestPrograms, LIMIT_SECONDS } from '../../protocols/probe/guest-programs.ts';
+import { codeOf } from '../../engine/errors.ts';
+import type { LxdExec } from '../../protocols/lxd/exec.ts';
+import { LIMIT_SECONDS } from '../../protocols/probe/guest-programs.ts';
 import type { InternetResult, Obstacle, UrlResult } from './facts.ts';
+import { describeRefusal, GuestClient } from './guest-client.ts';
 
-/** The user `nobody`, and messages in English. The instance's own variables, such as `http_proxy`, still apply. */
-const asNobody: GuestOptions = { user: 65534, group: 65534, environment: { LC_ALL: 'C' } };
+/** For each URL, a round runs up to three programs, one after the other. */
+export const ROUND_SECONDS = 3 * LIMIT_SECONDS;
 
-/** A round has two requests for each URL. If it takes longer, the instance was frozen, and a timeout proves nothing. */
-const MAX_ROUND_MS = 1000 * (2 * LIMIT_SECONDS + 15);
+/** If a round takes longer, the instance was frozen, and a timeout proves nothing. */
+const MAX_ROUND_MS = 1000 * (ROUND_SECONDS + 15);
 
-/** SIGKILL and SIGTERM, as from a restart of the instance. */
-const killedCodes = [137, 143];
+/** How often IPv4 is tried for a URL that has never answered over it, as in an instance that only has IPv6. */
+const ROUNDS_PER_IPV4_TRIAL = 10;
 
 type Attempt = Pick<UrlResult, 'failure'> | { readonly obstacle: Obstacle };
 
@@ -23,17 +23,21 @@ export class InternetProbe {
   readonly urls: readonly string[];
   /** The URLs that have ever answered. */
   readonly passed = new Set<string>();
+  /** The URLs that have ever answered over IPv4. From then on, an answer over IPv6 is not enough. */
+  readonly passedOverIpv4 = new Set<string>();
   passedAtMs: MonotonicMs | undefined;
-  readonly #exec: Pick<LxdExec, 'run' | 'readStatus'>;
+  readonly #exec: Pick<LxdExec, 'readStatus'>;
+  readonly #client: GuestClient;
   #last: InternetResult | undefined;
   #startedAtMs = Number.NEGATIVE_INFINITY;
   #round: Promise<void> | undefined;
-  #programIndex = 0;
+  #roundCount = 0;
 
   constructor(instance: string, urls: readonly string[], exec: Pick<LxdExec, 'run' | 'readStatus'>) {
     this.instance = instance;
     this.urls = urls;
     this.#exec = exec;
+    this.#client = new GuestClient(exec);
   }
 
   /** Resolves when no request runs. Never rejects. */
@@ -57,7 +61,8 @@ export class InternetProbe {
   }
 
   async #play(clock: Clock): Promise<void> {
-    const attempts = await Promise.all(this.urls.map((url) => this.#request(url)));
+    const isIpv4TrialDue = this.#roundCount++ % ROUNDS_PER_IPV4_TRIAL === 0;
+    const attempts = await Promise.all(this.urls.map((url) => this.#request(url, isIpv4TrialDue)));
     const results = attempts.flatMap((attempt, index) => {
       const url = this.urls[index] as string;
       if ('obstacle' in attempt) return [];
@@ -102,40 +107,13 @@ export class InternetProbe {
     }
   }
 
-  /** Begins with the program that has worked last. */
-  async #request(url: string): Promise<Attempt> {
-    for (const [index, program] of [...guestPrograms.entries()].slice(this.#programIndex)) {
-      const attempt = await this.#tryProgram(program, url);
-      if (!attempt) continue;
-      if (!('obstacle' in attempt)) this.#programIndex = index;
-      return attempt;
-    }
-    this.#programIndex = 0;
-    return { obstacle: { kind: 'program', reason: 'it has neither curl, nor wget and timeout' } };
-  }
-
-  /** @returns undefined if the instance lacks this program */
-  async #tryProgram(program: GuestProgram, url: string): Promise<Attempt | undefined> {
-    const command = program.command(url);
-    try {
-      // Recording the output costs the server four times as much, so only the second attempt does that.
-      const first = await this.#exec.run(command, { ...asNobody, 'record-output': false });
-      if (first.code === 0 || program.interpret(first.code, '') === 'answer') return {};
-      const { code, stderr } = await this.#exec.run(command, asNobody);
-      const outcome = code === 0 ? 'answer' : program.interpret(code, stderr);
-      if (outcome === 'unsuitable') return undefined;
-      if (outcome === 'unclear' && killedCodes.includes(code))
-        return { obstacle: { kind: 'unread', reason: 'its last request was interrupted' } };
-      if (outcome === 'unclear')
-        return { obstacle: { kind: 'program', reason: `its ${program.name} ends with the status ${Number(code)}` } };
-      return outcome === 'answer' ? {} : { failure: outcome };
-    } catch (error) {
-      return codeOf(error) === 'not_found' ? undefined : { obstacle: describeRefusal(error) };
-    }
+  async #request(url: string, isIpv4TrialDue: boolean): Promise<Attempt> {
+    const needsIpv4 = this.passedOverIpv4.has(url);
+    const { anyFamily, ipv4 } = await this.#client.request(url, needsIpv4 || isIpv4TrialDue);
+    if (typeof anyFamily === 'object') return { obstacle: anyFamily };
+    if (anyFamily !== 'answer') return { failure: anyFamily };
+    if (ipv4 === 'answer') this.passedOverIpv4.add(url);
+    if (!needsIpv4 || !ipv4 || ipv4 === 'answer') return {};
+    return typeof ipv4 === 'object' ? { obstacle: ipv4 } : { failure: 'ipv4' };
   }
 }
-
-const describeRefusal = (error: unknown): Obstacle =>
-  ['auth', 'forbidden'].includes(codeOf(error))
-    ? { kind: 'rights', reason: 'rackwatch may not run programs in it' }
-    : { kind: 'unread', reason: systemMessage(describeError(error)) };

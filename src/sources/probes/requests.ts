@@ -17,7 +17,7 @@ const MAX_BODY_BYTES = { withText: 2 ** 20, withoutText: 2 ** 16 };
 /** @throws if a file cannot be used */
 export function planConfigured(config: ProbeConfig): ProbePlan {
   const { address, family, status, text, url } = config;
-  const target = { name: nameOfProbe(config), ...partsOfUrl(config) };
+  const target = { name: nameOfProbe(config), ...partsOfUrl(config), ...(address && { bypassesDns: true }) };
   const { authorization, ca, pin, serverName = target.host } = loadHttpOptions(config);
   // A server that only has HTTP/2 then refuses the handshake, which names the obstacle.
   const protocols = target.protocol === 'tls' ? undefined : ['http/1.1'];

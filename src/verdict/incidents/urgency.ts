@@ -1,5 +1,6 @@
 import { type DatedFinding, isAbsence, lacksCollector, type VerdictState } from '../../checks/framework/finding.ts';
 import { faultsByName } from '../../checks/index.ts';
+import { cutsOffNetwork } from '../../model/probes/internet.ts';
 import { isOutage } from '../text/clauses.ts';
 import type { IncidentParts } from '../text/description.ts';
 import { isLostInstance } from './states/availability.ts';
@@ -25,7 +26,9 @@ export const isCriticalAlert = (name: string): boolean => faultsByName.get(name)
 /** Whether the incident pages. Otherwise, its outage is a warning. */
 export function isUrgent({ findings, losses }: Ranked): boolean {
   const isCritical = (finding: DatedFinding) =>
-    isMajor(finding) || (isOutage(finding) && finding.subject.kind === 'probe') || isCriticalAlert(finding.check);
+    isMajor(finding) ||
+    (isOutage(finding) && (finding.subject.kind === 'probe' || cutsOffNetwork(finding))) ||
+    isCriticalAlert(finding.check);
   const certain = findings.filter(
     (finding) => !finding.isMaintenance && !finding.isUnconfirmed && !lacksCollector(finding),
   );

@@ -44,10 +44,11 @@ function start() {
 test.each([
   ['connect', "p/db (n on a) can't reach the internet"],
   ['resolve', "p/db (n on a) can't resolve names"],
+  ['ipv4', "p/db (n on a) can't reach the internet over IPv4"],
 ])('the third failure to %s is an outage', (failure, title) => {
   const { round } = start();
   const rounds = [1, 2, 3].map((count) => round([resultOf('db', count, { failure })]));
-  expect(rounds.map(({ outages }) => outages)).toEqual([[], [], [`warning: ${title}`]]);
+  expect(rounds.map(({ outages }) => outages)).toEqual([[], [], [`critical: ${title}`]]);
   expect(rounds[0]?.headline).toBe('Waiting for p/db to reach the internet.');
 });
 
@@ -55,6 +56,24 @@ test('instances that fail one round apart are one critical outage, which names t
   const { round } = start();
   const rounds = [1, 2, 3, 4].map((count) => round([resultOf('web', count), resultOf('db', count - 1)]).outages);
   expect(rounds).toEqual([[], [], [], ["critical: 2 instances on n can't reach the internet (p/db and p/web)"]]);
+});
+
+test.each([
+  ['works', resultOf('web', 0), 'warning'],
+  ['has only failed once', resultOf('web', 1), 'warning'],
+  ['has no program', { ...hindered('program'), instance: 'p/web' }, 'critical'],
+  ['has never passed', resultOf('web', 9, { hasPassed: false }), 'critical'],
+])('the urgency if the other instance of the network %s', (_, other, urgency) => {
+  const { round } = start();
+  const outages = [1, 2, 3].map((count) => round([resultOf('db', count), other]).outages).at(-1);
+  expect(outages).toEqual([expect.stringMatching(`^${urgency}: p/db`)]);
+});
+
+test('an instance on another network does not make the outage a warning', () => {
+  const { round } = start();
+  const instances = [db, { ...web, nics: web.nics.map((nic) => ({ ...nic, network: 'other' })) }];
+  const outages = [1, 2, 3].map((count) => round([resultOf('db', count), resultOf('web', 0)], { instances }).outages);
+  expect(outages.at(-1)).toEqual([expect.stringMatching(/^critical: p.db/)]);
 });
 
 const failedNetwork = {
@@ -75,7 +94,7 @@ test('a fault of the path with which the probes have passed for a while is not t
   const passedAtMs = traced.nowMs;
   const { outages } =
     [1, 2, 3].map((count) => round([{ ...resultOf('db', count), passedAtMs }], failedNetwork)).at(-1) ?? {};
-  expect(outages).toContainEqual(expect.stringMatching(/^warning: p.db .* can't reach the internet/));
+  expect(outages).toContainEqual(expect.stringMatching(/^critical: p.db .* can't reach the internet/));
 });
 
 test('a restart of the instance is no repair', () => {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { factsView } from '../../../src/engine/insight.ts';
 import { probeTargets } from '../../../src/model/probes/targets.ts';
+import { WebUrl } from '../../../src/protocols/http/web-url.ts';
 import { rowsOf } from '../../ui/render.ts';
 import { viewsOf } from '../../verdict/assessing.ts';
 import { observe } from '../../verdict/events/observing.ts';
@@ -94,6 +95,13 @@ test('the page says that the target of a redirect to another host is not tested'
   expect(observe().read(cluster({ results })).page('/probes')).toContain(
     'redirects to another host, which is not tested',
   );
+});
+
+test('the page does not say so if another probe tests that host', () => {
+  const site = { name: 'site.example', owner: '', redirectsElsewhere: true };
+  const target = { name: 'www.site.example', owner: '', host: 'www.site.example' };
+  const results = [{ ...site, redirectTarget: new WebUrl('https://www.site.example/') }, target];
+  expect(observe().read(cluster({ results })).page('/probes')).not.toContain('which is not tested');
 });
 
 test('a default target is only probed at ports that its instance is known to serve', () => {

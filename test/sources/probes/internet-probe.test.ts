@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { SourceError } from '../../../src/engine/errors.ts';
+import { createMemory } from '../../../src/engine/memory.ts';
 import type { GuestOptions } from '../../../src/protocols/lxd/exec.ts';
-import { guestPrograms } from '../../../src/protocols/probe/guest-programs.ts';
+import { guestPrograms, ipv4ByAddress } from '../../../src/protocols/probe/guest-programs.ts';
+import { internet } from '../../../src/sources/probes/collectors/internet.ts';
 import { InternetProbe } from '../../../src/sources/probes/internet-probe.ts';
 import { createClock } from '../../demo/manual-clock.ts';
 
@@ -26,7 +28,7 @@ test.each([
   expect(guestPrograms[index]?.interpret(code, stderr)).toBe(outcome);
 });
 
-type Answer = { code: number; stderr?: string };
+type Answer = { code: number; stdout?: string; stderr?: string };
 
 /** An instance in which each program behaves like `guest.answer`. */
 function startGuest() {
@@ -74,16 +76,75 @@ test('only rounds in which every URL fails count, and one answer starts the coun
   expect(counts).toEqual([1, 2, 0, 1]);
 });
 
-test("it finds BusyBox's wget, and then starts with it", async () => {
+/** Only IPv6 works. Like the real programs, curl falls back to it, and BusyBox prefers it. */
+function withoutIpv4(command: readonly string[]): Answer {
+  if (command.includes('-4')) return { code: 28 };
+  return command.includes('--header') ? { code: 143, stderr: 'Connecting to 192.0.2.131:80' } : { code: 0 };
+}
+
+// Recorded with BusyBox 1.35.
+const LOOKUP = 'Server:\t\t10.96.7.1\nAddress:\t10.96.7.1:53\n\nName:\ta.example.net\nAddress: 192.0.2.131\n\n';
+
+const withBusyBox = (answer: (command: readonly string[]) => Answer) => (command: readonly string[]) => {
+  if (command[0] === 'curl') return throwing('not_found')();
+  if (command.includes('nslookup')) return { code: 0, stdout: LOOKUP };
+  return command.includes('--no-hsts') ? { code: 1, stderr: 'unrecognized option' } : answer(command);
+};
+
+test.each([
+  ['curl', (answer: (command: readonly string[]) => Answer) => answer],
+  ['BusyBox', withBusyBox],
+])('with %s, IPv4 is only required once it has worked', async (_, withProgram) => {
+  const { guest, round } = startGuest();
+  const failures = async () => (await round()).results.map(({ failure }) => failure);
+  guest.answer = withProgram(withoutIpv4);
+  expect(await failures()).toEqual([undefined, undefined]);
+  guest.answer = withProgram(() => ({ code: 0 }));
+  for (let count = 0; count < 10; count++) await round();
+  guest.answer = withProgram(withoutIpv4);
+  expect(await failures()).toEqual(['ipv4', 'ipv4']);
+  guest.answer = withProgram(() => ({ code: 0 }));
+  expect(await failures()).toEqual([undefined, undefined]);
+});
+
+test('an instance that only has IPv6 costs one program for each URL in most rounds', async () => {
   const { guest, round, runs } = startGuest();
-  guest.answer = (command) => {
-    if (command[0] === 'curl') return throwing('not_found')();
-    return command.includes('--no-hsts') ? { code: 1, stderr: 'unrecognized option' } : { code: 0 };
-  };
-  expect(await round()).toMatchObject({ failedRounds: 0, results: [{ hasPassed: true }, { hasPassed: true }] });
+  guest.answer = withoutIpv4;
+  await round();
   runs.length = 0;
   await round();
   expect(runs).toHaveLength(2);
+});
+
+test('a restart of rackwatch does not forget that IPv4 had worked', async () => {
+  const memory = createMemory();
+  const collect = ({ clock, probe }: ReturnType<typeof startGuest>) => {
+    const config = { min_age: 30_000, timeout: 30_000 };
+    return internet.collect({ client: { fromInstances: [probe] }, clock, config, emit() {}, memory } as never);
+  };
+  await collect(startGuest());
+  const restarted = startGuest();
+  restarted.guest.answer = withoutIpv4;
+  expect(await collect(restarted)).toMatchObject({
+    internet: [{ failedRounds: 1, results: [{ failure: 'ipv4' }, { failure: 'ipv4' }] }],
+  });
+});
+
+test.each(['', 'Name:\ta\nAddress: --post-file=/etc/passwd', 'Name:\ta\nAddress: 1.2.3.4.5', 'Address: 10.0.0.1'])(
+  'the output %j of nslookup has no address',
+  (stdout) => expect(ipv4ByAddress.parseLookup(stdout)).toBeUndefined(),
+);
+
+test("it finds BusyBox's wget, and then starts with it", async () => {
+  const { guest, round, runs } = startGuest();
+  guest.answer = withBusyBox(() => ({ code: 0 }));
+  expect(await round()).toMatchObject({ failedRounds: 0, results: [{ hasPassed: true }, { hasPassed: true }] });
+  runs.length = 0;
+  await round();
+  expect(runs.map(({ command }) => command.at(-1)).toSorted()).toEqual([
+    ...Array(2).fill('http://192.0.2.131:80/'),
+    ...URLS,
+  ]);
 });
 
 test.each([

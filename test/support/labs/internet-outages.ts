@@ -37,8 +37,8 @@ export function testInternetOutages(release: 'lxd' | '6' | '7'): void {
     rmSync(folder, { recursive: true });
   });
 
-  test('init suggests one instance, and all three programs pass, also on an error page', slow, async () => {
-    expect(output).toMatch(/Instances to send them from \[\w+\]/);
+  test('init suggests two instances, and all three programs pass, also on an error page', slow, async () => {
+    expect(output).toMatch(/Instances to send them from \[\w+ \w+\]/);
     expect(output.match(/^✓ \w+ reaches the internet/gm)).toHaveLength(3);
     const day = startDay();
     await day.pass(6);
@@ -54,6 +54,9 @@ export function testInternetOutages(release: 'lxd' | '6' | '7'): void {
     ['ip_forward is reset', 'stop_forwarding', 'start_forwarding', 'reach the internet'],
     ['dnsmasq has died', 'kill_dnsmasq', 'restart_network', 'resolve names'],
     ['the upstream DNS server is gone', 'stop_name_server', 'restart_name_server', 'resolve names'],
+    ['the MTU is too small', 'shrink_mtu', 'restore_mtu', 'reach the internet'],
+    // This comes last, because the network keeps its IPv6.
+    ['IPv4 is lost, and IPv6 works', 'lose_ipv4', 'allow_forwarded', 'reach the internet over IPv4'],
   ] as const)('if %s, there is one message', slow, async ([name, cause, repair, problem]) => {
     const day = startDay();
     await day.pass(1, 60);
@@ -65,6 +68,8 @@ export function testInternetOutages(release: 'lxd' | '6' | '7'): void {
       `${name}: an outage after ${seconds} s of skipped time and ${Math.round((Date.now() - startedAtMs) / 1000)} s of real time\n`,
     );
     expect(day.outage('instance')).toMatch(new RegExp(`title="3 instances on \\w+br9 can't ${problem}`));
+    // BusyBox's TLS helper must not outlive a request that has timed out.
+    await step('wait_for_requests');
     await step(repair);
     expect(day.outage('instance')).toMatch(problem === 'resolve names' ? 'firewall allows DNS' : 'ACL');
     await day.pass(10);

@@ -1,8 +1,4 @@
-import { withoutLogin } from '../../../config/web-url.ts';
 import { serverTitles } from '../../../protocols/lxd/api.ts';
-import { alignColumns } from '../../layout.ts';
-import { print } from '../../print.ts';
-import { printable } from '../../printable.ts';
 import type { ConfigFile } from '../config-file.ts';
 import { configuredAccess } from '../configured-access.ts';
 import type { Search } from '../discover.ts';
@@ -16,9 +12,10 @@ import type { UpdateInput } from './input.ts';
 import { findMovedMembers } from './members.ts';
 import { findFormerServer, findMigration, findMovedSocket } from './migration.ts';
 import { findRenamedMembers } from './names.ts';
+import { offerChanges } from './offer.ts';
 import { findChangedRoles } from './roles.ts';
 import { findMovedServers } from './servers.ts';
-import { applyChanges, type Change, listSettings } from './settings.ts';
+import { type Change, listSettings } from './settings.ts';
 
 /**
  * Shows the settings that have a working replacement, and saves the changes that the user accepts. Each step works on
@@ -34,13 +31,7 @@ export async function offerUpdates(file: ConfigFile, discovery: Discovery, searc
     lookups,
   });
   if (await isOtherCluster(read())) return file.load();
-  const offer = async (title: string, changes: readonly Change[]): Promise<boolean> => {
-    if (changes.length === 0) return false;
-    print(title, ...describeChanges(changes));
-    if (!(await prompt.recommend(`Apply these changes to ${file.path}?`, 'Yes (--yes).'))) return false;
-    file.update(applyChanges(file.read(), changes));
-    return true;
-  };
+  const offer = (title: string, changes: readonly Change[]) => offerChanges(file, prompt, title, changes);
   const former = findFormerServer(read());
   if (former) {
     const title = `The cluster has been migrated from ${serverTitles[former]} to ${serverTitles[discovery.lxd.server]}:`;
@@ -65,16 +56,4 @@ async function isOtherCluster(input: UpdateInput): Promise<boolean> {
   const sockets = former ? endpoints.filter((endpoint) => endpoint.startsWith('unix:')) : [];
   const answers = await Promise.all(sockets.map((endpoint) => askEndpoint(endpoint, {}, input.lookups)));
   return answers.some((answer) => answer?.server === former);
-}
-
-/** URLs can contain a password, or a token in their query. */
-const withoutSecrets = (value: string | number): string => withoutLogin(String(value)).replace(/\?.*/, '');
-
-function describeChanges(changes: readonly Change[]): readonly string[] {
-  const rows = changes.map((change) =>
-    'setting' in change
-      ? [change.setting.key, withoutSecrets(change.setting.value), `→ ${withoutSecrets(change.to)}`]
-      : [change.path.join('.'), '(new)', `→ ${withoutSecrets(change.add)}`],
-  );
-  return [...new Set(alignColumns(rows.map((row) => row.map(printable))))].map((line) => `  ${line}`);
 }

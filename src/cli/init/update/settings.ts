@@ -16,7 +16,7 @@ export interface Setting {
 export type Change =
   | { readonly setting: Setting; readonly to: string | number }
   /** Adds an entry to a list. With `isValue`, sets a key that doesn't exist yet. */
-  | { readonly path: readonly string[]; readonly add: string | number; readonly isValue?: true };
+  | { readonly path: readonly string[]; readonly add: string | number | object; readonly isValue?: true };
 
 export function listSettings(text: string): readonly Setting[] {
   const document = parseDocument(withPlainSpaces(text));

@@ -24,6 +24,8 @@ const access = { endpoint: incus.endpoints[0], certificate: incus.certificate, k
 const SERVER = '192.168.1.10';
 const [PUBLIC, SITE] = ['203.0.113.9', 'shop.example.net'];
 
+const [WWW, OTHER] = ['www.example.net', 'login.example.org'];
+
 const identityFor = (host: string) =>
   createIdentity({ commonName: host, usage: 'server', hosts: [host], curve: 'P-256' });
 const [own, wildcard, foreign, untrusted] = await Promise.all([SITE, '*.example.net', SITE, SITE].map(identityFor));
@@ -60,7 +62,8 @@ async function internet(listeners: Readonly<Record<string, Listener>>, resolvesT
   const failure = (code: string) => Object.assign(new Error(code), { code });
   return {
     network: {
-      resolve: async (host) => (host === SITE ? [resolvesTo] : Promise.reject(failure('ENOTFOUND'))),
+      resolve: async (host) =>
+        [SITE, WWW, OTHER].includes(host) ? [resolvesTo] : Promise.reject(failure('ENOTFOUND')),
       connect(address, port) {
         const local = ports.get(`${address}:${port}`);
         return local ? connect(local, '127.0.0.1') : new Socket().destroy(failure('ECONNREFUSED'));
@@ -72,6 +75,7 @@ async function internet(listeners: Readonly<Record<string, Listener>>, resolvesT
 
 const [secure, plain] = [`https://${SITE}/`, `http://${SITE}/`];
 const linked = (url: string) => ({ url, name: url === secure ? SITE : `http://${SITE}`, address: SERVER });
+const both = (url: string) => [url, { ...linked(url), name: `${linked(url).name} (origin)` }];
 const shop = proxyFor(page('Basket'));
 
 describe('a bare host name', () => {
@@ -91,8 +95,14 @@ describe('a bare host name', () => {
     [
       'hairpin NAT',
       { [`${PUBLIC}:443`]: [page('Basket'), own], [`${SERVER}:443`]: [page('Basket'), own] },
-      linked(secure),
-      'served by nextcloud',
+      both(secure),
+      `served by nextcloud. A second probe goes straight to ${SERVER}:443.`,
+    ],
+    [
+      'a cache in front of it, whose page differs',
+      { [`${PUBLIC}:80`]: [proxyFor(page('Old basket'))], [`${SERVER}:80`]: [shop] },
+      both(plain),
+      'served by gitea',
     ],
     ['only HTTP', { [`${SERVER}:80`]: [shop] }, linked(plain), 'served by gitea'],
     [
@@ -143,7 +153,7 @@ describe('a bare host name', () => {
     ['no answer at all', {}, secure, `! ${SITE} refuses connections.`],
   ])('with %s', async (_, listeners, entry, text) => {
     const { config, output } = await runInit({ ...access, site: [SITE] }, await internet(listeners));
-    expect(config.sources.probes).toEqual({ derived: true, targets: [entry] });
+    expect(config.sources.probes).toEqual({ derived: true, targets: [entry].flat() });
     expect(output).toContain(text);
   });
 
@@ -216,6 +226,83 @@ test('a second run adds the new sites to a list in any form, and keeps the comme
   expect(readFileSync(file, 'utf8')).toContain('# mine');
   const { output } = await runInit({ config: file, site: [SITE] }, surroundings);
   expect(output).toMatch(/already has a probe.*was not changed/s);
+});
+
+describe('a redirect to another host', () => {
+  const requested = new Set<unknown>();
+  const redirecting = (location: string, target = page('Basket')): Record<string, Listener> => {
+    requested.clear();
+    const answer: RequestListener = (request, response) => {
+      requested.add(request.headers.host);
+      if (request.headers.host === SITE) response.writeHead(301, { location }).end();
+      else target(request, response);
+    };
+    return { [`${PUBLIC}:80`]: [answer] };
+  };
+  const back: RequestListener = (_, response) => void response.writeHead(302, { location: plain }).end();
+
+  test.each<[string, string, RequestListener, unknown]>([
+    ['works', `http://${WWW}/shop`, page('Basket'), `http://${WWW}/shop`],
+    ['is down', `http://${WWW}/`, page('', 502), `http://${WWW}/`],
+    ['redirects back', `http://${WWW}/`, back, `http://${WWW}/`],
+    [
+      'is a login',
+      `http://me:hunter2@${WWW}/in?state=hunter2`,
+      page('', 400),
+      { url: `http://${WWW}/in`, name: `http://${WWW}/in`, status: 400 },
+    ],
+  ])('in the same domain gets a probe if it %s', async (_, location, target, entry) => {
+    const surroundings = await internet(redirecting(location, target));
+    const { config, file, output, text } = await runInit({ ...access, site: [plain] }, surroundings);
+    expect(config.sources.probes.targets).toEqual([plain, entry]);
+    expect(output + text).not.toContain('hunter2');
+    expect((await runInit({ config: file }, surroundings)).text).toBe(text);
+  });
+
+  test.each([
+    ['y', ['y', '', 'n', plain, 'y'], [plain, `http://${OTHER}/`]],
+    ['n', ['y', '', 'n', plain, 'n'], [plain]],
+    ['--yes', undefined, [plain]],
+  ])('in another domain only gets a request if the owner agrees: %s', async (reply, answers, entries) => {
+    const surroundings = await internet(redirecting(`http://${OTHER}/`));
+    const { config, output } = await runInit({ ...access, ...(!answers && { site: [plain] }) }, surroundings, answers);
+    expect(output).toContain(`${SITE} redirects to http://${OTHER}, in another domain. Probe that too?`);
+    expect([config.sources.probes.targets, requested.has(OTHER)]).toEqual([entries, reply === 'y']);
+  });
+
+  test('is followed for a site that is already configured', async () => {
+    const surroundings = await internet(redirecting(`http://${WWW}/`));
+    const { config } = await runInit({ config: await configure([plain]) }, surroundings);
+    expect(config.sources.probes.targets).toEqual([plain, `http://${WWW}/`]);
+  });
+});
+
+/** @returns a configuration file with these probes */
+async function configure(targets: readonly unknown[]): Promise<string> {
+  const { file, text } = await runInit(access);
+  writeFileSync(file, text.replace('derived: true', `targets: ${JSON.stringify(targets)}`));
+  return file;
+}
+
+describe('a site that only has the probe of its port', () => {
+  const listeners = { [`${PUBLIC}:443`]: [shop, own], [`${SERVER}:443`]: [shop, own] } as const;
+  const forwarded = { ...linked(secure), url: `https://${SITE}:8443/` };
+
+  test.each([linked(secure), forwarded])('gets that of its name once: $url', async (entry) => {
+    const surroundings = await internet(listeners);
+    const { config, file, text } = await runInit({ config: await configure([entry]) }, surroundings);
+    expect(config.sources.probes.targets).toEqual([{ ...entry, name: `${SITE} (origin)` }, secure]);
+    expect((await runInit({ config: file }, surroundings)).text).toBe(text);
+  });
+
+  test.each([
+    ['its name does not work', linked(secure), { [`${SERVER}:443`]: [shop, own] } as const, undefined],
+    ['its owner has written it', { ...linked(secure), text: 'Basket' }, listeners, undefined],
+    ['its owner declines', linked(secure), listeners, []],
+  ])('stays as it is if %s', async (_, entry, open, answers) => {
+    const { config } = await runInit({ config: await configure([entry]) }, await internet(open), answers);
+    expect(config.sources.probes.targets).toEqual([entry]);
+  });
 });
 
 test('at a terminal, a wrong answer is asked for again', async () => {
