@@ -58,6 +58,32 @@ test.each([
   expect(findingIn(observed, 'ServerWarningActive')?.details).toEqual(details);
 });
 
+function warningAbout(type: string, web: object) {
+  const messages = [{ atMs: 10_000, count: 1, text: 'odd', entity: { kind: 'instances', project: 'p', name: 'web' } }];
+  return lxd({ warnings: [{ member: 'a', type, count: 1, messages }], instances: [instance('web', 'a', web)] });
+}
+
+test.each([
+  ['Something new', { lastUsedAt: 20 }, false],
+  ['Something new', { ...stopped, lastUsedAt: 20 }, false],
+  ['Something new', { lastUsedAt: 5 }, true],
+  ['Something new', { ...stopped, lastUsedAt: 5 }, true],
+  ['Instance forcefully stopped', { lastUsedAt: 20 }, false],
+  ['Instance forcefully stopped', { ...stopped, lastUsedAt: 5 }, false],
+])('the warning "%s" about an instance with %j is a fault: %s', (type, web, isFault) => {
+  expect(findingIn(warningAbout(type, web), 'ServerWarningActive') !== undefined).toBe(isFault);
+});
+
+test.each([
+  [20, false],
+  [5, true],
+])('a warning about an instance that started at %d s stays as it was without its member', (lastUsedAt, isFault) => {
+  const pass = watch();
+  const hasWarning = (web: object) =>
+    findingsOf(pass(warningAbout('Something new', web), 8)).some(({ check }) => check === 'ServerWarningActive');
+  expect([hasWarning({ lastUsedAt }), hasWarning({ state: 'error', configUnknown: true })]).toEqual([isFault, isFault]);
+});
+
 test('a warning of a standalone server has its name, and the id of release 0.6', async () => {
   const info = answers['/1.0'] as { readonly environment: object };
   const { facts, page } = await collectOnce({

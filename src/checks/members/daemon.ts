@@ -10,6 +10,7 @@ import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { type CheckInput, forEachTarget } from '../framework/check.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../framework/definition.ts';
 import { memberSuffix, ofMember } from '../framework/finding.ts';
+import { unreadIf } from '../framework/missing-input.ts';
 import { oneOf } from '../framework/pattern.ts';
 import { delay, template } from '../framework/template.ts';
 import { findWrongClocks } from './hosts.ts';
@@ -17,9 +18,10 @@ import { poolFields } from './pools.ts';
 
 /**
  * Warnings about missing features of the kernel, the host or dnsmasq. Offline members are also ignored here, because
- * MemberOffline reports them. LXD's severities are of no use: a failed autostart and a wrong clock are "low".
+ * MemberOffline reports them, and so is a forced stop, which is over when the server records it. LXD's severities are of
+ * no use: a failed autostart and a wrong clock are "low".
  */
-const ignoredWarnings = oneOf(...featureWarnings, 'Offline cluster member');
+const ignoredWarnings = oneOf(...featureWarnings, 'Offline cluster member', 'Instance forcefully stopped');
 const MAX_MESSAGES = 5;
 
 const serverWarningActive = defineFault({
@@ -30,10 +32,11 @@ const serverWarningActive = defineFault({
   metrics: ['lxd_warnings'],
   check: {
     part: 'members',
+    lacksInput: unreadIf(({ thing }, { facts }) => isAboutUnreadInstance(thing, facts)),
     find: forEachTarget(lxdFacts, ({ warnings = [] }, input) =>
       warnings
         .filter(({ type }) => !ignoredWarnings.matches(type))
-        .flatMap((warning) => withoutPastFailures(warning, input.facts))
+        .flatMap((warning) => withoutHistory(warning, input.facts))
         .map(({ member, messages = [], type }) => ({
           state: 'degraded',
           thing: thingOf('warning', member, type),
@@ -73,18 +76,32 @@ type Warning = LxdFacts['warnings'][number];
 /** "Failed to autostart instance" or "Failed autostarting instance" */
 const isAboutAutostart = (type: string): boolean => type.includes('autostart');
 
-/** The server keeps the warning about an autostart open after a user has started the instance. */
-function withoutPastFailures(warning: Warning, facts: FactsView): readonly Warning[] {
-  if (!isAboutAutostart(warning.type) || !warning.messages?.length) return [warning];
+/** The server keeps a warning about an instance open after that instance has been started again. */
+function withoutHistory(warning: Warning, facts: FactsView): readonly Warning[] {
+  if (!warning.messages?.length) return [warning];
   const messages = warning.messages.filter(({ atMs, entity }) => {
     if (entity?.kind !== 'instances') return true;
     const instance = instancesByName(facts).get(`${entity.project}/${entity.name}`);
     // Only a complete list shows that the instance was deleted.
     if (!instance) return !allInstances(facts);
-    return !isRunning(instance) && !(atMs > 0 && 1000 * (instance.lastUsedAt ?? 0) > atMs);
+    // Otherwise old warnings would return whenever a member is offline. `lacksInput` keeps a current one.
+    if (instance.configUnknown) return false;
+    if (isAboutAutostart(warning.type) && isRunning(instance)) return false;
+    const hasStartedSince = atMs > 0 && 1000 * (instance.lastUsedAt ?? 0) > atMs;
+    return !hasStartedSince;
   });
   return messages.length > 0 ? [{ ...warning, messages }] : [];
 }
+
+/** Whether the last start of an instance that the warning names is unknown. */
+const isAboutUnreadInstance = (id: string, facts: FactsView): boolean =>
+  currentList(facts, lxdFacts, 'warnings')
+    .filter(({ member, type }) => thingId('warning', member, type) === id)
+    .flatMap(({ messages = [] }) => messages)
+    .some(
+      ({ entity }) =>
+        entity?.kind === 'instances' && instancesByName(facts).get(`${entity.project}/${entity.name}`)?.configUnknown,
+    );
 
 /** Returns the ids of the things whose faults may have caused an LXD or Incus warning on the member. */
 function findWarningCauses(type: string, member: string, input: CheckInput): readonly string[] {
