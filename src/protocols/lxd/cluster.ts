@@ -24,6 +24,7 @@ import { isEvacuated, maintenanceOf, readUnlistedMaintenance } from './maintenan
 import { ManagedNetworks } from './managed-networks.ts';
 import type { LxdMember, MemberContext } from './member.ts';
 import { type ClusterOptions, MemberSet } from './member-set.ts';
+import { currentRights } from './rights.ts';
 import { LxdServer } from './server.ts';
 import { ScheduleHistory } from './snapshot-schedule.ts';
 import { driverOf } from './storage-drivers.ts';
@@ -156,14 +157,18 @@ export class LxdCluster extends AnyServer implements MemberContext {
     return this.#topology.info?.api_extensions.includes(extension) ?? false;
   }
 
-  async expectsInstanceMetrics(member: string, signal: AbortSignal): Promise<boolean> {
+  async isRestrictedToProjects(signal: AbortSignal): Promise<boolean> {
+    return (await currentRights(this, signal)).scope === 'projects';
+  }
+
+  async expectedInMetrics(member: string, signal: AbortSignal): Promise<readonly Instance[]> {
     const isExpected = (instance: Instance) =>
       isExpectedInMetrics(instance) && (instance.location === member || !this.isClustered);
     const { listed } = this.instances;
-    if (listed.length > 0 && !listed.some(isExpected)) return false;
+    if (listed.length > 0 && !listed.some(isExpected)) return [];
     // Reads the list again: the cached one is empty in the first cycle, and instances may have moved since the last
     // cycle.
-    return (await this.#listInstancesBriefly(signal)).some(isExpected);
+    return (await this.#listInstancesBriefly(signal)).filter(isExpected);
   }
 
   async listedInstances(signal: AbortSignal): Promise<readonly Instance[]> {

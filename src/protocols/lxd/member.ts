@@ -33,8 +33,10 @@ export interface MemberContext {
   isShared(pool: Pick<StoragePool, 'driver'>): boolean;
   /** False for identities that can only read metrics. */
   readonly canListInstances: boolean;
-  /** Whether the member has instances that have run long enough to appear in its `/1.0/metrics`. */
-  expectsInstanceMetrics(member: string, signal: AbortSignal): Promise<boolean>;
+  /** Whether the settings of the server restrict the identity to some projects. */
+  isRestrictedToProjects(signal: AbortSignal): Promise<boolean>;
+  /** The instances of the member that have run long enough to appear in its `/1.0/metrics`. */
+  expectedInMetrics(member: string, signal: AbortSignal): Promise<readonly Instance[]>;
   /** The last list of the instances of all members, without their states. */
   listedInstances(signal: AbortSignal): Promise<readonly Instance[]>;
   /** Whether an instance on the member has an interface with this `host_name`. */

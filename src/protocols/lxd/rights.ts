@@ -1,9 +1,9 @@
 import { codeOf, ExpectedRefusal } from '../../engine/errors.ts';
+import type { ErrorTtl } from '../memo.ts';
 import { fingerprintOfPem } from '../tls/fingerprint.ts';
 import { maxAge } from './ages.ts';
-import type { ServerInfo } from './api.ts';
+import type { ServerInfo, ServerName } from './api.ts';
 import { driverFor, GROUPS_EXTENSION, ROUTING_EXTENSION, scriptletOf } from './authorization.ts';
-import type { LxdCluster } from './cluster.ts';
 import { parseOldRecipe, parseScriptlet } from './scriptlet.ts';
 import { canReadConfig } from './trust.ts';
 
@@ -47,6 +47,14 @@ interface TrustedCertificate {
   readonly projects?: readonly string[] | null;
 }
 
+interface Cluster {
+  readonly server: ServerName;
+  readonly clientCertificate: string | undefined;
+  readonly usesSocket: boolean;
+  getCached<T>(path: string, signal: AbortSignal, maxAgeMs: number, errorTtl: ErrorTtl): Promise<T>;
+  topology(signal: AbortSignal): Promise<{ readonly info: ServerInfo }>;
+}
+
 /** A GET request. Undefined if the server hides the answer. */
 type Read = <T>(path: string) => Promise<T | undefined>;
 
@@ -55,7 +63,7 @@ const hidden: Access = { scope: 'unknown', detail: 'the server does not show it 
 /** Only reads settings: trying a write could change the server. */
 export async function readRights(
   read: Read,
-  { clientCertificate, usesSocket }: Pick<LxdCluster, 'clientCertificate' | 'usesSocket'>,
+  { clientCertificate, usesSocket }: Pick<Cluster, 'clientCertificate' | 'usesSocket'>,
   info: ServerInfo,
 ): Promise<Rights> {
   const has = (extension: string) => info.api_extensions.includes(extension);
@@ -157,7 +165,7 @@ export const getsAllEvents = ({ scope, viewsEvents }: Rights): boolean =>
   scope === 'full' || scope === 'projects' || viewsEvents === true;
 
 /** Cached for a minute. A setting that cannot be read counts as hidden. */
-export async function currentRights(cluster: LxdCluster, signal: AbortSignal): Promise<Rights> {
+export async function currentRights(cluster: Cluster, signal: AbortSignal): Promise<Rights> {
   const errorTtl = (error: unknown) => (['forbidden', 'not_found'].includes(codeOf(error)) ? maxAge.list : 0);
   const read = <T>(path: string) => cluster.getCached<T>(path, signal, maxAge.list, errorTtl).catch(() => undefined);
   return readRights(read, cluster, (await cluster.topology(signal)).info);
@@ -170,7 +178,7 @@ export async function currentRights(cluster: LxdCluster, signal: AbortSignal): P
 export async function throwRefusal(
   error: unknown,
   data: 'warnings' | 'events',
-  cluster: LxdCluster,
+  cluster: Cluster,
   signal: AbortSignal,
 ): Promise<never> {
   if (codeOf(error) !== 'forbidden') throw error;

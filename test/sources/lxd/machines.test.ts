@@ -1,7 +1,8 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { factsView } from '../../../src/engine/insight.ts';
 import type { Snapshot } from '../../../src/engine/snapshot.ts';
 import { listVolumes } from '../../../src/model/storage/volumes.ts';
+import { LxdCluster } from '../../../src/protocols/lxd/cluster.ts';
 import { InstanceReader } from '../../../src/protocols/lxd/instance-reader.ts';
 import { listOutlooks } from '../../../src/report/spaces.ts';
 import { readLxd } from '../../../src/usage/read-lxd.ts';
@@ -115,4 +116,46 @@ test.each([
     pass(lxd({ instances: [machine] })),
   ];
   expect(verdicts.map(({ state }) => state)).toEqual(['degraded', 'degraded', 'unknown', 'ok']);
+});
+
+const SERVER_SAMPLES = '# TYPE lxd_uptime_seconds counter\nlxd_uptime_seconds 9\n# EOF\n';
+
+/** Collects a member whose only instance runs, and is not in its metrics. Incus 7.6 omits a machine whose agent hangs. */
+function collectOmitted(type: string, metrics: string, isRestricted: boolean, processes = -1) {
+  vi.spyOn(LxdCluster.prototype, 'isRestrictedToProjects').mockResolvedValue(isRestricted);
+  const [recorded] = JSON.parse(ofMachine('incus-6.0.4/agent-stopped', 'instances.json'));
+  const listed = { ...recorded, type, location: 'm1', last_used_at: '2020-01-01T00:00:00Z' };
+  // The list of the previous cycle.
+  vi.spyOn(InstanceReader.prototype, 'find').mockReturnValue({ ...listed, state: { processes } });
+  onTestFinished(() => void vi.restoreAllMocks());
+  return collectOnce({
+    ...cluster,
+    '/1.0/instances?recursion=2&all-projects=true': [listed],
+    '/1.0/instances?recursion=1&all-projects=true': [listed],
+    '/1.0/projects?recursion=1&target=m1': [{ name: 'default' }],
+    '/1.0/metrics?target=m1': metrics,
+    '/1.0/metrics?project=default&target=m1': metrics,
+  });
+}
+
+test.each([
+  ['virtual-machine', SERVER_SAMPLES, false, undefined],
+  ['virtual-machine', '# EOF\n', true, undefined],
+  ['container', SERVER_SAMPLES, false, 'unavailable'],
+  ['container', '# EOF\n', false, 'unavailable'],
+  ['container', '# EOF\n', true, 'forbidden'],
+])('a %s that is missing in %j, with restricted=%s, gives the error %s', async (type, metrics, isRestricted, code) => {
+  const { failures, page } = await collectOmitted(type, metrics, isRestricted);
+  expect(failures['m1 native']?.code).toBe(code);
+  expect(page.match(/^lxd_uptime_seconds.*member="m1"/gm) ?? []).toHaveLength(metrics === SERVER_SAMPLES ? 1 : 0);
+});
+
+test.each([
+  [-1, ['default/vm1']],
+  [5, []],
+])('a machine without samples, whose state has %d processes, lacks an agent: %j', async (processes, expected) => {
+  const compare = vi.spyOn(InstanceReader.prototype, 'compareAgents');
+  const { facts } = await collectOmitted('virtual-machine', SERVER_SAMPLES, false, processes);
+  expect(facts['m1']?.withoutAgent).toEqual(expected);
+  expect(compare).toHaveBeenCalledWith(new Map([['default/vm1', false]]));
 });

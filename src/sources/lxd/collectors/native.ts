@@ -18,6 +18,7 @@ import { knownFacts, type MemoryFacts, type ProcessCount } from '../facts.ts';
 import type { DiskFacts } from '../limit-facts.ts';
 import { itemTimeoutMs, type MemberCollector } from './collector.ts';
 import type { LeftOut } from './instance-tally.ts';
+import { explainMissingInstances, hadAgent, listOmittedMachines } from './missing-instances.ts';
 import {
   listWithoutMemoryCgroup,
   readAgents,
@@ -64,7 +65,8 @@ export const native: MemberCollector = {
     const read = relayAll(input, relay);
     client.activity.track(read.then(() => relay.cpuSeconds));
     await read;
-    client.cluster.instances.compareAgents(relay.agents);
+    const omitted = listOmittedMachines(client, relay.agents);
+    client.cluster.instances.compareAgents(new Map([...relay.agents, ...omitted.map((key) => [key, false] as const)]));
     const labels = { source: client.cluster.server, member: client.name };
     emit(impossibleSamples, labels, relay.impossible);
     emit(refusedSamples, labels, relay.refused);
@@ -74,7 +76,10 @@ export const native: MemberCollector = {
     reportShortLists(relay.leftOut, input);
     return {
       filesystems: relay.filesystems,
-      withoutAgent: [...relay.agents.keys()].filter((name) => !relay.agents.get(name)),
+      withoutAgent: [
+        ...relay.agents.keys().filter((key) => !relay.agents.get(key)),
+        ...omitted.filter((key) => !hadAgent(client, key)),
+      ],
       withoutMemoryCgroup: relay.withoutMemoryCgroup,
       processCounts: relay.processCounts,
       ...measureUsage(input, relay),
@@ -91,14 +96,13 @@ function reportShortLists(leftOut: readonly LeftOut[], { reportUnread }: Collect
 }
 
 async function relayAll(input: CollectInput<LxdMember, LxdConfig>, relay: NativeRelay): Promise<void> {
-  const { client, signal } = input;
   try {
-    await relay.forward(signal);
+    await relay.forward(input.signal);
   } catch (error) {
     if (codeOf(error) !== 'forbidden') throw error;
     await emitByProject(input, relay);
   }
-  if (await lacksInstances(client, relay, signal)) await emitMissingInstances(input, relay);
+  if (!relay.hasInstances) await emitMissingInstances(input, relay);
 }
 
 const createMeters = () => ({ usage: new UsageMeter(), reads: new ReadRates(), hostCpu: new SteadyCounter() });
@@ -124,25 +128,21 @@ function measureUsage(input: CollectInput<LxdMember, LxdConfig>, relay: NativeRe
   };
 }
 
-/** A metrics-only identity cannot list instances. In that case, only an empty response counts as lacking them. */
-async function lacksInstances({ cluster, name }: LxdMember, relay: NativeRelay, signal: AbortSignal): Promise<boolean> {
-  if (relay.hasInstances) return false;
-  return cluster.canListInstances ? cluster.expectsInstanceMetrics(name, signal) : relay.seriesCount === 0;
-}
-
 /**
  * For restricted certificates, Incus filters the response of `/1.0/metrics`, and some releases only return the samples
  * of instances if the request names their project.
  */
 async function emitMissingInstances(input: CollectInput<LxdMember, LxdConfig>, relay: NativeRelay): Promise<void> {
-  let cause: unknown;
-  await emitByProject(input, relay).catch((error: unknown) => {
-    cause = error;
-  });
+  const { cluster, name } = input.client;
+  // A metrics-only identity cannot list instances. In that case, only an empty response counts as lacking them.
+  const expected = cluster.canListInstances ? await cluster.expectedInMetrics(name, input.signal) : undefined;
+  if (expected ? expected.length === 0 : relay.seriesCount > 0) return;
+  const cause = await emitByProject(input, relay).catch((error: unknown) => error);
   if (relay.hasInstances) return;
-  const message = '/1.0/metrics has no instances: is the certificate restricted to projects?';
-  const failure = new SourceError('forbidden', message, { cause });
-  if (relay.seriesCount === 0) throw failure;
+  const isEmpty = relay.seriesCount === 0;
+  const failure = await explainMissingInstances(input, expected, isEmpty, cause);
+  if (!failure) return;
+  if (isEmpty) throw failure;
   input.reportItemError('instances', failure);
 }
 
