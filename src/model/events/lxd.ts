@@ -49,8 +49,8 @@ export const lxdMessages = (facts: FactsView): readonly Message[] =>
           .flatMap(({ member, messages = [], type }) =>
             messages.map(
               ({ atMs, count, entity, text }): Message => ({
-                // The leader issues this warning, and does not always name the member.
-                ...(type === OFFLINE_WARNING && !entity ? ofCluster : originOf(facts, entity, member)),
+                // The leader does not always name the offline member, and a failed replication belongs to no member.
+                ...(!entity && (type === OFFLINE_WARNING || !member) ? ofCluster : originOf(facts, entity, member)),
                 ...{ id: `${member} ${entity?.name} ${atMs}`, atMs, source, count },
                 level: 'warning',
                 text: text === '' ? type : `${type}: ${text}`,

@@ -75,3 +75,11 @@ test.each([
   const { facts } = await collectOnce({ ...answers, '/1.0/warnings?recursion=1': listed });
   expect(observe().read(lxd({ warnings: facts['cluster']?.warnings })).events).toMatchObject([{ name }]);
 });
+
+test('the warning about a failed replication is not listed under a member', async () => {
+  const warning = { type: 'Replicator run failed', status: 'new', location: '', project: 'p', severity: 'low' };
+  const seen = new Date(START_MS).toISOString();
+  const listed = [{ ...warning, entity_url: '/1.0/replicators/r?project=p', last_seen_at: seen }];
+  const { facts } = await collectOnce({ ...answers, '/1.0/warnings?recursion=1': listed });
+  expect(observe().read(lxd({ warnings: facts['cluster']?.warnings })).events).toMatchObject([{ name: 'cluster' }]);
+});

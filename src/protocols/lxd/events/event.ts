@@ -72,9 +72,9 @@ const changedLists: readonly (readonly [action: RegExp, paths: RegExp])[] = [
 export const outdatedPaths = ({ action }: { readonly action: string }): RegExp | undefined =>
   changedLists.find(([actions]) => actions.test(action))?.[1];
 
-/** Whether a user has changed an instance, a network, a project or a pool. */
+/** Whether a user has changed an instance, a network, a project or a pool. Incus reports a backend's health by itself. */
 export const isOrdinaryWork = (event: { readonly action: string; readonly requested?: true }): boolean =>
-  outdatedPaths(event) !== undefined ||
+  (outdatedPaths(event) !== undefined && event.action !== 'network-load-balancer-health-changed') ||
   (event.requested === true && event.action.startsWith('instance-') && canChangeInstance(event));
 
 /** Returns undefined for events that rackwatch does not use. @throws SourceError `protocol` for invalid messages */

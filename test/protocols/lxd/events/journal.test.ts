@@ -133,6 +133,13 @@ test('keeps the last fifty events of members and instances, the newest first', (
   expect(journal.recentEvents[0]?.at).toBe(99);
 });
 
+test("a change in the health of a load balancer is not a user's change", () => {
+  const journal = new Journal();
+  journal.add(lifecycle('network-load-balancer-updated', 5));
+  journal.add(lifecycle('network-load-balancer-health-changed', 9));
+  expect(journal.lastChangeAt).toBe(5);
+});
+
 test('an operation that changes an instance counts as a change before its lifecycle event', () => {
   const journal = new Journal();
   journal.add({ kind: 'change', at: 7 });
