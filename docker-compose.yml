@@ -47,14 +47,14 @@ x-configuration: &configuration
 # proxy.
 x-prometheus: &prometheus
   <<: *contained
-  image: prom/prometheus:v3.5.5
+  image: prom/prometheus:v3.17.0
   user: "65534:65534"
   group_add: ["${RACKWATCH_GID:-1000}"]
   mem_limit: ${PROMETHEUS_MEMORY:-2g}
 
 x-alertmanager: &alertmanager
   <<: *contained
-  image: prom/alertmanager:v0.33.1
+  image: prom/alertmanager:v0.35.1
   user: "65534:65534"
   group_add: ["${RACKWATCH_GID:-1000}"]
   mem_limit: 256m
@@ -76,7 +76,7 @@ x-grafana-logins: &grafana-logins
 
 x-grafana: &grafana
   <<: *contained
-  image: grafana/grafana:13.2.3
+  image: grafana/grafana:13.2.4
   user: "472:0"
   mem_limit: 1g
   environment:
