@@ -30,7 +30,7 @@ jobs:
       matrix:
         tier: ${{ fromJSON(inputs.tiers || (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '["full", "full reads", "full guest", "full vm", "explore"]' || '[""]') }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           fetch-depth: 0 # a test builds the package of an earlier release
       # The checkout belongs to the user of the runner.
@@ -42,8 +42,21 @@ jobs:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      - uses: actions/setup-node@8fccf151e3ba8038c300f83b40c8fd1e94f9c5ce # v7.2.0
         with:
           node-version-file: .nvmrc
       - run: npm audit --omit dev
+
+  # Debian's LXD gets no new extensions, and its Incus is some releases behind.
+  api-extensions:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix:
+        source: [lxc/incus/main/internal, canonical/lxd/main/shared]
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      - run: curl --fail --silent --show-error --retry 3 -o api.go "https://raw.githubusercontent.com/${{ matrix.source }}/version/api.go"
+      - run: test/support/api-extensions/unreviewed.sh api.go
