@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 
 test.each([
   ['var APIExtensions = []string{\n\t"metrics",\n\t"warnings",\n}\nvar others = []string{\n\t"x",\n}\n', 0, ''],
-  ['var APIExtensions = []string{\n\t"metrics",\n\t"metrics_novel", // A comment.\n}\n', 1, 'metrics_novel\n'],
+  ['var APIExtensions = []string{\n\t"metrics",\n\t`metrics_novel`, // A comment.\n}\n', 1, 'metrics_novel\n'],
   ['package version\n', 2, ''],
 ])('for %j, the check of API extensions exits with %d and names %j', (source, status, stdout) => {
   const file = join(mkdtempSync(join(tmpdir(), 'extensions-')), 'api.go');
