@@ -19,15 +19,31 @@ export interface Announcement {
    * another announcement of the same prefix is required.
    */
   readonly wasRequired?: true;
+  /** Set if only the BGP peers of this network get the route. */
+  readonly scope?: string;
+}
+
+/** How the server sends routes to its BGP peers. */
+export interface Speaker {
+  /** Whether its BGP server has any peers. */
+  readonly hasPeers: boolean;
+  /** Incus 6.0.4 and later skip a bridge without peers of its own when they start it. Incus 6.0.2 announces it. */
+  readonly isIncus: boolean;
+  /** The networks with peers, if it only sends a network's routes to the peers of that network or of its uplink. */
+  readonly scopes: ReadonlySet<string> | undefined;
 }
 
 export const families = ['ipv4', 'ipv6'] as const;
 
-/** Whether LXD's BGP server has any peers. */
-export const hasBgpPeers = (networks: readonly NetworkFacts[]): boolean =>
-  networks.some((network) => network.hasBgpPeers);
+/** LXD has scopes since 6.10 (canonical/lxd#19187). No API extension says so. */
+export function describeSpeaker(networks: readonly NetworkFacts[], isIncus: boolean, version: string): Speaker {
+  const withPeers = networks.filter(({ hasBgpPeers }) => hasBgpPeers).map(({ name }) => name);
+  const [major = 0, minor = 0] = version.split('.').map((part) => Number.parseInt(part, 10));
+  const hasScopes = !isIncus && withPeers.length > 0 && (major > 6 || (major === 6 && minor >= 10));
+  return { hasPeers: withPeers.length > 0, isIncus, scopes: hasScopes ? new Set(withPeers) : undefined };
+}
 
-/** OVN networks are announced by LXD or lxd-bgp, bridges only by LXD. LXD announces all networks to all its peers. */
+/** OVN networks are announced by LXD or lxd-bgp, bridges only by LXD. */
 const isAnnounced = ({ kind, uplink }: NetworkFacts, hasPeers: boolean): boolean =>
   kind === 'ovn' ? uplink !== undefined : kind === 'bridge' && hasPeers;
 
@@ -36,8 +52,8 @@ const isAnnounced = ({ kind, uplink }: NetworkFacts, hasPeers: boolean): boolean
  * the listen addresses of forwards and load balancers that are not in a subnet with NAT.
  * https://documentation.ubuntu.com/lxd/latest/howto/network_bgp/
  */
-export function announcementsOfNetwork(network: NetworkFacts, hasPeers: boolean, isIncus = false): Announcement[] {
-  if (!isAnnounced(network, hasPeers)) return [];
+export function announcementsOfNetwork(network: NetworkFacts, speaker: Speaker): Announcement[] {
+  if (!isAnnounced(network, speaker.hasPeers)) return [];
   const announceListeners = (listeners: readonly ListenerFacts[], origin: Origin) =>
     listeners.flatMap(({ address, hasNoPorts }) =>
       isBehindNat(network, address) ? [] : announce(network, address, origin, hasNoPorts ? undefined : true),
@@ -47,29 +63,43 @@ export function announcementsOfNetwork(network: NetworkFacts, hasPeers: boolean,
     ...announceListeners(network.forwards ?? [], 'forward'),
     ...announceListeners(network.loadBalancers ?? [], 'load_balancer'),
   ];
-  // Incus 6.0.4 and later skip a bridge without peers of its own when they start it. Incus 6.0.2 announces it.
-  const isOptional = isIncus && network.kind === 'bridge' && !network.hasBgpPeers;
-  return announcements.map((route) => (isOptional && route.isRequired ? { ...route, isRequired: undefined } : route));
+  const isOptional = speaker.isIncus && network.kind === 'bridge' && !network.hasBgpPeers;
+  return isOptional ? announcements.map(asOptional) : withScope(announcements, network, speaker);
+}
+
+/** A forbidden route stays forbidden. */
+export function asOptional(route: Announcement): Announcement {
+  const { isRequired, nexthop, origin, prefix } = route;
+  return isRequired === false ? route : { prefix, nexthop, origin, isRequired: undefined };
+}
+
+/** Other software may still announce a network that has no peers. */
+function withScope(routes: Announcement[], network: NetworkFacts, { scopes }: Speaker): Announcement[] {
+  if (!scopes) return routes;
+  const scope = network.uplink ?? network.name;
+  return routes.map((route) => (scopes.has(scope) ? { ...route, scope } : asOptional(route)));
 }
 
 /** External routes of an instance are announced while it runs, with the next hop of its network. */
 export function announcementsOfInstance(
   instance: InstanceFacts,
   networkOf: (name: string) => NetworkFacts | undefined,
-  hasPeers: boolean,
+  speaker: Speaker,
 ): Announcement[] {
   // The route is optional if the instance is frozen (LXD announces it, lxd-bgp does not) or in the state `error` (its
   // member does not respond).
   const isRequired = isRunning(instance) ? true : instance.state === 'stopped' ? false : undefined;
+  const wasRequired = isRunning({ state: instance.lastKnownState ?? '' });
   const announcements: Announcement[] = [];
   for (const { externalRoutes, network: name } of instance.nics) {
     // Skip the lookup in the common case of no external routes.
     const network = name === undefined || externalRoutes.length === 0 ? undefined : networkOf(name);
-    if (!network || !isAnnounced(network, hasPeers)) continue;
-    for (const route of externalRoutes) announcements.push(...announce(network, route, 'instance', isRequired));
+    if (!network || !isAnnounced(network, speaker.hasPeers)) continue;
+    const routes = externalRoutes.flatMap((route) => announce(network, route, 'instance', isRequired));
+    const lastRoutes = wasRequired ? routes.map((route) => ({ ...route, wasRequired })) : routes;
+    announcements.push(...withScope(lastRoutes, network, speaker));
   }
-  const wasRequired = isRunning({ state: instance.lastKnownState ?? '' });
-  return wasRequired ? announcements.map((announcement) => ({ ...announcement, wasRequired })) : announcements;
+  return announcements;
 }
 
 function announceSubnet(network: NetworkFacts, family: (typeof families)[number]): Announcement[] {
@@ -104,8 +134,7 @@ function isBehindNat(network: NetworkFacts, address: string): boolean {
  * Prefixes that only LXD may announce: the `ipvX.routes` of uplinks and announced networks, and the subnets of
  * announced networks. A subnet is omitted if Incus announces the address of each instance in it, or if that is hidden.
  */
-export function reservedPrefixesOf(networks: readonly NetworkFacts[]): Prefix[] {
-  const hasPeers = hasBgpPeers(networks);
+export function reservedPrefixesOf(networks: readonly NetworkFacts[], { hasPeers }: Speaker): Prefix[] {
   const uplinks = new Set(networks.flatMap(({ uplink }) => uplink ?? []));
   return networks.flatMap((network) => {
     const { ipv4, ipv6, name, project } = network;

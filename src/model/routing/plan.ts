@@ -9,7 +9,8 @@ import {
   type Announcement,
   announcementsOfInstance,
   announcementsOfNetwork,
-  hasBgpPeers,
+  asOptional,
+  describeSpeaker,
   type Origin,
   reservedPrefixesOf,
 } from './announcements.ts';
@@ -49,33 +50,37 @@ export interface Plan {
   isReserved(prefix: Prefix): boolean;
   /** Next hops that belong to the cluster: the addresses of its members and the next hops of its networks. */
   readonly nexthops: ReadonlySet<string>;
+  /** The `scope` of each route that has one, by `PREFIX NEXTHOP`. Configured routes have none. */
+  readonly scopes: ReadonlyMap<string, string>;
 }
+
+const speakerOf = oncePerView((facts) => {
+  const targets = facts.of(lxdFacts);
+  return describeSpeaker(
+    knownList(facts, lxdFacts, 'networks') ?? [],
+    targets.some(({ source }) => source === 'incus'),
+    targets.find((target) => target.facts.serverVersion)?.facts.serverVersion ?? '',
+  );
+});
 
 /** Derives the expected routes from LXD and the configuration. */
 export function planRoutes(facts: FactsView, { expect, ignore, origins }: PlanOptions): Plan {
   const isIgnored = coveredBy(ignore.flatMap((text) => parsePrefix(text) ?? []));
   const networks = knownList(facts, lxdFacts, 'networks') ?? [];
-  const hasPeers = hasBgpPeers(networks);
-  const isIncus = facts.of(lxdFacts).some(({ source }) => source === 'incus');
-  const requiredOrigins = new Set<string>([...(hasPeers || mayHostsAnnounce(facts) ? origins : []), 'config']);
+  const speaker = speakerOf(facts);
+  const requiredOrigins = new Set<string>([...(speaker.hasPeers || mayHostsAnnounce(facts) ? origins : []), 'config']);
   const instanceAnnouncements = announcementsOfInstances(facts);
   const announcements = [
     ...configuredAnnouncements(expect),
-    ...networks.flatMap((network) => announcementsOfNetwork(network, hasPeers, isIncus)),
+    ...networks.flatMap((network) => announcementsOfNetwork(network, speaker)),
     ...(instanceAnnouncements?.flat() ?? []),
   ]
     .filter(({ prefix }) => !isIgnored(prefix))
-    // A required route becomes optional if its origin is not in `requiredOrigins`. Forbidden routes stay forbidden.
-    .map((announcement): Announcement => {
-      const { isRequired, nexthop, origin, prefix } = announcement;
-      return requiredOrigins.has(origin) || isRequired === false
-        ? announcement
-        : { prefix, nexthop, origin, isRequired: undefined };
-    });
+    .map((announcement) => (requiredOrigins.has(announcement.origin) ? announcement : asOptional(announcement)));
   const groups = Map.groupBy(announcements, ({ prefix }) => prefix.text);
   const destinations = [...groups.values()].map(toDestination);
   const isInReservedRange =
-    knowsAllDevices(facts) && knowsNetworks(facts) ? coveredBy(reservedPrefixesOf(networks)) : () => false;
+    knowsAllDevices(facts) && knowsNetworks(facts) ? coveredBy(reservedPrefixesOf(networks, speaker)) : () => false;
   const prefixes = destinations.map(({ prefix }) => prefix);
   const prefixesOfFamily = (family: Prefix['family']) =>
     prefixes.filter((prefix) => prefix.family === family).map(({ text }) => text);
@@ -86,7 +91,16 @@ export function planRoutes(facts: FactsView, { expect, ignore, origins }: PlanOp
     isKnown: (prefix) => groups.has(prefix),
     isReserved: (prefix) => isInReservedRange(prefix) && !isIgnored(prefix),
     nexthops: new Set([...addressesOfMembers(facts), ...nexthopsOfNetworks(networks)]),
+    scopes: scopesOf(announcements),
   };
+}
+
+function scopesOf(announcements: readonly Announcement[]): ReadonlyMap<string, string> {
+  const keyOf = ({ nexthop, prefix }: Announcement) => `${prefix.text} ${nexthop}`;
+  const scopes = new Map<string, string>();
+  for (const route of announcements) if (route.scope !== undefined) scopes.set(keyOf(route), route.scope);
+  for (const route of announcements) if (route.origin === 'config') scopes.delete(keyOf(route));
+  return scopes;
 }
 
 /**
@@ -159,11 +173,10 @@ export const announcersByPrefix = oncePerView((facts): ReadonlyMap<string, reado
 /** Announcements of each instance, in the order of `knownInstances`. Undefined while the instances are unknown. */
 const announcementsOfInstances = oncePerView((facts): readonly (readonly Announcement[])[] | undefined => {
   const networks = networksByName(facts);
-  const hasPeers = hasBgpPeers([...networks.values()]);
   return knownInstances(facts)?.map((instance) => {
     // Projects without their own networks use the networks of the `default` project.
     const networkOf = (name: string) => networks.get(`${instance.project}/${name}`) ?? networks.get(`default/${name}`);
-    return announcementsOfInstance(instance, networkOf, hasPeers);
+    return announcementsOfInstance(instance, networkOf, speakerOf(facts));
   });
 });
 

@@ -29,7 +29,35 @@ interface RouterAudit extends Audit {
 }
 
 export const auditRouters = (plan: Plan, facts: FactsView): readonly RouterAudit[] =>
-  requestTables(plan, facts).map(({ peers, router, table }) => ({ router, ...auditTable(plan, router, table, peers) }));
+  withoutForeignRoutes(
+    plan,
+    requestTables(plan, facts).map(({ peers, router, table }) => ({
+      router,
+      ...auditTable(plan, router, table, peers),
+    })),
+  );
+
+/**
+ * Expects no routes of a scope on a router that belongs to other scopes: it only has their routes, while another router
+ * has routes of this one. A scope that no router gets is missing on all of them.
+ */
+export function withoutForeignRoutes<T extends Audit>({ scopes }: Plan, audits: readonly T[]): readonly T[] {
+  if (scopes.size === 0) return audits;
+  const scopeOf = ({ labels }: RouteAudit) => scopes.get(`${labels.prefix} ${labels.nexthop}`);
+  const receivedScopes = (audit: Audit): ReadonlySet<string | undefined> =>
+    new Set(routesOf(audit).flatMap((route) => (route.received && scopeOf(route)) || []));
+  const onAnyRouter = new Set(audits.flatMap((audit) => [...receivedScopes(audit)]));
+  return audits.map((audit) => {
+    const received = receivedScopes(audit);
+    if (received.size === 0) return audit;
+    const foreign = onAnyRouter.difference(received);
+    const destinations = audit.destinations.map(
+      (destination) =>
+        destination && { ...destination, routes: destination.routes.filter((route) => !foreign.has(scopeOf(route))) },
+    );
+    return { ...audit, destinations };
+  });
+}
 
 /** Omits unreachable routers, because their routes are unknown. */
 const requestTables = (plan: Plan, facts: FactsView) =>
