@@ -1,7 +1,7 @@
 import { defineInsight } from '../engine/insight.ts';
 import { gauge } from '../engine/metric.ts';
 import { currentList } from '../model/known-list.ts';
-import { networkNames, networksByName } from '../model/network/index-of-networks.ts';
+import { gatewaysByNetwork, networkNames, networksByName } from '../model/network/index-of-networks.ts';
 import { cutOf, type Step, type StepKind, toPath } from '../model/network/paths/path.ts';
 import { stepsOfGateway, stepsOfNetwork } from '../model/network/paths/to-internet.ts';
 import { ovnFacts } from '../sources/ovn/facts.ts';
@@ -30,12 +30,18 @@ export const egressInsight = defineInsight({
   metrics: [egress],
   derive({ emit, facts, pathFaults }: JudgedInput) {
     if (!pathFaults) return;
+    const emitPath = (project: string, network: string, steps: readonly Step[]) => {
+      const cut = cutOf(toPath(network, steps, pathFaults));
+      emit(egress, { project, network, cut_at: cut ? segmentOf(cut) : '' }, cut ? 0 : 1);
+    };
     for (const gateway of currentList(facts, ovnFacts, 'gateways')) {
       const { lxdNetwork: name = gateway.network, project = '' } = networkNames(facts).get(gateway.network) ?? {};
       const network = networksByName(facts).get(`${project}/${name}`);
       const steps = network ? stepsOfNetwork(facts, network, pathFaults) : stepsOfGateway(facts, gateway, pathFaults);
-      const cut = cutOf(toPath(name, steps, pathFaults));
-      emit(egress, { project, network: name, cut_at: cut ? segmentOf(cut) : '' }, cut ? 0 : 1);
+      emitPath(project, name, steps);
     }
+    for (const [id, network] of networksByName(facts))
+      if (network.parent && gatewaysByNetwork(facts).has(id))
+        emitPath(network.project, network.name, stepsOfNetwork(facts, network, pathFaults));
   },
 });

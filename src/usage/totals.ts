@@ -70,7 +70,7 @@ function recordNetworks(facts: FactsView, usage: CurrentValues, recording: Recor
     const id = instanceName(instance);
     const [receive, send] = [usage.now('instanceReceive', id), usage.now('instanceSend', id)];
     if (network === undefined || receive === undefined || send === undefined) continue;
-    const key = `${projectOf(instance.project)}/${network}`;
+    const key = `${projectOf(instance.project, network)}/${network}`;
     const earlier = traffic.get(key);
     traffic.set(key, { receive: receive + (earlier?.receive ?? 0), send: send + (earlier?.send ?? 0) });
   }

@@ -3,6 +3,7 @@ import { hasKnownState, isRunning, viewCluster } from '../../model/cluster-view.
 import { describeLastFailure } from '../../model/events/lxd.ts';
 import { instanceName, instancesByName } from '../../model/instances/index-of-instances.ts';
 import { hasEndedByItself, hasFailed, isInService, wasStopped } from '../../model/instances/instances.ts';
+import { usesLocalDevice } from '../../model/instances/local-devices.ts';
 import { knownList } from '../../model/known-list.ts';
 import { powerByMember } from '../../model/members/index-of-members.ts';
 import { memberThatMoves, type Phase, phaseOf } from '../../model/members/maintenance.ts';
@@ -179,14 +180,14 @@ function memberThatStopped(
 }
 
 /** An evacuation also leaves an instance behind if it finds no destination. */
-function shouldHaveMoved(
-  { configUnknown, evacuate = 'auto', hasLocalDevice, parentBridges, pools }: InstanceFacts,
-  facts: FactsView,
-): boolean {
+function shouldHaveMoved(instance: InstanceFacts, facts: FactsView): boolean {
+  const { configUnknown, evacuate = 'auto', parentBridges, pools } = instance;
   if (evacuate !== 'auto') return evacuate.endsWith('migrate');
   const isShared = (name: string) =>
     knownList(facts, lxdFacts, 'pools')?.some((pool) => pool.name === name && pool.shared);
-  return !configUnknown && !hasLocalDevice && !parentBridges && pools.length > 0 && pools.every(isShared);
+  return (
+    !configUnknown && !usesLocalDevice(facts, instance) && !parentBridges && pools.length > 0 && pools.every(isShared)
+  );
 }
 
 /** The outage if the instance is a router or a load balancer, and no other one answers. */

@@ -144,7 +144,7 @@ function findMissingPorts({ ports }: Partial<OvnFacts>, { facts }: CheckInput): 
         .filter(
           ({ device, network }) =>
             !known.has(`${instance.uuid} ${device}`) &&
-            networks.has(`${networkProjectLookup(facts)(instance.project)}/${network}`),
+            networks.has(`${networkProjectLookup(facts)(instance.project, network)}/${network}`),
         )
         .map(({ device }) => ({
           state: 'broken',

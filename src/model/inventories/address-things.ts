@@ -79,8 +79,8 @@ export function listAddresses({ instances, isRestricted }: Partial<LxdFacts>): I
 }
 
 /**
- * Whether a missing address is no longer expected: its instance or interface was deleted or replaced, its address
- * family is disabled, or the address is neither fixed nor established.
+ * Whether a missing address is no longer expected: its instance or interface was deleted, replaced or disconnected,
+ * its address family is disabled, or the address is neither fixed nor established.
  */
 export function isAddressRemoved({ name, of: owner }: KnownThing, facts: FactsView, hasSeen: HasSeen): boolean {
   const instances = completeList(facts, lxdFacts, 'instances');
@@ -89,7 +89,7 @@ export function isAddressRemoved({ name, of: owner }: KnownThing, facts: FactsVi
     : instances?.find((other) => name.startsWith(`${instanceName(other)} `));
   const slot = instance && addressSlots(instance).find((candidate) => candidate.name === name);
   if (!slot) return instances !== undefined && !instance?.configUnknown;
-  if (slot.family === 'ipv4' && slot.nic.hasNoIpv4) return true;
+  if (slot.nic.isDisconnected || (slot.family === 'ipv4' && slot.nic.hasNoIpv4)) return true;
   const isOff = slot.family === 'ipv6' && slot.nic.isIpv6Off;
   if (!isFixed(slot.nic, slot.family) && (isOff || isUnproven(hasSeen, addressKey(name)))) return true;
   return isFamilyOff(facts, networkOfNic(facts, instance, slot.nic), slot.family);

@@ -6,7 +6,7 @@ import { viewCluster } from '../cluster-view.ts';
 import { instanceName } from '../instances/index-of-instances.ts';
 import { isStoppedOnPurpose } from '../instances/instances.ts';
 import { completeList, currentList, knownList } from '../known-list.ts';
-import { networkNames, networksByName, unnamedNetworks } from '../network/index-of-networks.ts';
+import { hasOwnGateway, networkNames, networksByName, unnamedNetworks } from '../network/index-of-networks.ts';
 import { currentVswitches } from '../network/uplinks.ts';
 import { oncePerView } from '../once-per-view.ts';
 import { isPrefixDeleted } from '../routing/owners.ts';
@@ -100,7 +100,7 @@ const networksWithoutGateway = oncePerView((facts): readonly NetworkFacts[] | un
   if (!hasAllNetworks(facts)) return undefined;
   const gateways = new Set(knownList(facts, ovnFacts, 'gateways')?.map(({ network }) => network));
   const withGateway = new Map([...networkNames(facts)].filter(([network]) => gateways.has(network)));
-  return unnamedNetworks(facts, withGateway).filter(({ isIncomplete, uplink }) => uplink && !isIncomplete);
+  return unnamedNetworks(facts, withGateway).filter(hasOwnGateway);
 });
 
 /** The instance of a service whose target is named like `infra/dns1` or `resolver infra/dns1`. */

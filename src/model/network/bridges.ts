@@ -68,13 +68,13 @@ function dhcpRangesOf({ dhcpRanges, ipv4, kind }: NetworkFacts): readonly Addres
 /** Addresses of running instances by network key and member. Limited to `networkKeys`, as parsing is slow. */
 function usedAddresses(
   { instances = [] }: ClusterView,
-  projectOf: (project: string) => string,
+  projectOf: (project: string, network: string) => string,
   networkKeys: ReadonlySet<string>,
 ): ReadonlyMap<string, ReadonlySet<number>> {
   const used = new Map<string, Set<number>>();
   for (const { member, nics, project } of instances.filter(isRunning)) {
     for (const { addresses, network = '' } of nics) {
-      const key = networkKey(projectOf(project), network);
+      const key = networkKey(projectOf(project, network), network);
       if (!networkKeys.has(key)) continue;
       const numbers = used.getOrInsertComputed(`${key} ${member}`, () => new Set());
       for (const address of addresses.map(ipv4ToNumber)) if (!Number.isNaN(address)) numbers.add(address);

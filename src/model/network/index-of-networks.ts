@@ -44,11 +44,17 @@ export const networksByName = oncePerView(
 export const networkOfNic = (facts: FactsView, { project }: InstanceFacts, nic: NicFacts): NetworkFacts | undefined =>
   networksByName(facts).get(`${project}/${nic.network}`) ?? networksByName(facts).get(`default/${nic.network}`);
 
-/** Returns a function that maps an instance's project to the project of its networks: the same one or `default`. */
-export const networkProjectLookup = oncePerView((facts): ((project: string) => string) => {
+/**
+ * Returns a function that finds the project of a network that an instance names: the instance's project or `default`.
+ * Incus can share a network of `default` with a project that has its own.
+ */
+export const networkProjectLookup = oncePerView((facts): ((project: string, network: string | undefined) => string) => {
   const projects = knownList(facts, lxdFacts, 'projects') ?? [];
   const withoutNetworks = new Set(projects.filter(({ ownNetworks }) => !ownNetworks).map(({ name }) => name));
-  return (project) => (withoutNetworks.has(project) ? 'default' : project);
+  const networks = networksByName(facts);
+  const isShared = (project: string, network = '') =>
+    networks.has(`default/${network}`) && !networks.has(`${project}/${network}`);
+  return (project, network) => (withoutNetworks.has(project) || isShared(project, network) ? 'default' : project);
 });
 
 /**
@@ -62,7 +68,7 @@ export const networkNames = oncePerView((facts): ReadonlyMap<string, NetworkName
     for (const { device, instance } of ports) {
       const lxdNetwork = instance?.nics.find((nic) => nic.device === device)?.network;
       if (!instance || lxdNetwork === undefined) continue;
-      names.set(network, { lxdNetwork, project: projectOf(instance.project) });
+      names.set(network, { lxdNetwork, project: projectOf(instance.project, lxdNetwork) });
       break;
     }
   }
@@ -107,16 +113,30 @@ export function networkTitle(facts: FactsView, network: string): string {
   return names ? `${names.project}/${names.lxdNetwork}` : network;
 }
 
-/** The current gateways by `PROJECT/NAME` of their network. */
-export const gatewaysByNetwork = oncePerView(
-  (facts): ReadonlyMap<string, GatewayFacts> =>
-    new Map(
-      currentList(facts, ovnFacts, 'gateways').flatMap((gateway) => {
-        const names = networkNames(facts).get(gateway.network);
-        return names ? [[`${names.project}/${names.lxdNetwork}`, gateway] as const] : [];
-      }),
-    ),
+/** The name in OVN, such as `incus-net5`, by `PROJECT/NAME`. */
+export const ovnNamesByNetwork = oncePerView(
+  (facts): ReadonlyMap<string, string> =>
+    new Map(Array.from(networkNames(facts).keys(), (network) => [networkTitle(facts, network), network])),
 );
+
+/** The current gateways by `PROJECT/NAME` of their network. A child has the gateway of its parent. */
+export const gatewaysByNetwork = oncePerView((facts) => withChildren(facts, currentList(facts, ovnFacts, 'gateways')));
+
+/** Like `gatewaysByNetwork`, but includes the last known ones. */
+export const knownGatewaysByNetwork = oncePerView((facts) =>
+  withChildren(facts, knownList(facts, ovnFacts, 'gateways') ?? []),
+);
+
+function withChildren(facts: FactsView, gateways: readonly GatewayFacts[]): ReadonlyMap<string, GatewayFacts> {
+  const byNetwork = new Map<string, GatewayFacts>();
+  for (const gateway of gateways)
+    if (networkNames(facts).has(gateway.network)) byNetwork.set(networkTitle(facts, gateway.network), gateway);
+  for (const [name, { parent = '' }] of networksByName(facts)) {
+    const gateway = byNetwork.get(parent);
+    if (gateway) byNetwork.set(name, gateway);
+  }
+  return byNetwork;
+}
 
 /** Whether the instances, and the networks with their forwards and load balancers, are current and complete. */
 export const knowsNetworks = oncePerView(
@@ -127,3 +147,7 @@ export const knowsNetworks = oncePerView(
 
 export const areListenersKnown = ({ forwards, loadBalancers }: NetworkFacts): boolean =>
   forwards !== undefined && loadBalancers !== undefined;
+
+/** Whether OVN must have a gateway under the network's own name. */
+export const hasOwnGateway = ({ isIncomplete, parent, uplink }: NetworkFacts): boolean =>
+  uplink !== undefined && parent === undefined && !isIncomplete;

@@ -5,9 +5,9 @@ import { knownInstances } from '../instances/index-of-instances.ts';
 import { knownList } from '../known-list.ts';
 import { oncePerView } from '../once-per-view.ts';
 import { canonicalAddress, contains, familyOf, type Prefix, parsePrefix } from '../routing/prefix.ts';
-import { networkOfNic, networksByName } from './index-of-networks.ts';
+import { hasOwnGateway, networkOfNic, networksByName } from './index-of-networks.ts';
 
-/** An interface of a running instance. */
+/** A connected interface of a running instance. */
 export interface Port {
   readonly instance: InstanceFacts;
   readonly nic: NicFacts;
@@ -21,6 +21,7 @@ export const listPorts = oncePerView((facts): readonly Port[] => {
   const ports: Port[] = [];
   for (const instance of knownInstances(facts)?.filter(isRunning) ?? [])
     for (const nic of instance.nics) {
+      if (nic.isDisconnected) continue;
       const network = networkOfNic(facts, instance, nic);
       ports.push({ instance, nic, network, segment: segmentOf(instance, nic, network) });
     }
@@ -104,7 +105,7 @@ export interface UplinkConflict {
 export function listUplinkConflicts(facts: FactsView): readonly UplinkConflict[] {
   const networksByKey = new Map<string, NetworkFacts[]>();
   for (const network of networksByName(facts).values())
-    for (const { nexthop } of network.uplink && !network.isIncomplete ? [network.ipv4, network.ipv6] : [])
+    for (const { nexthop } of hasOwnGateway(network) ? [network.ipv4, network.ipv6] : [])
       if (nexthop)
         networksByKey.getOrInsert(`${canonicalAddress(nexthop) ?? nexthop} ${network.uplink}`, []).push(network);
   return [...networksByKey]

@@ -12,6 +12,7 @@ export const isConfigHidden = ({ config }: Network): boolean => Object.keys(conf
 export interface RevealedSettings {
   readonly subnets: readonly Pick<NetworkAllocation, 'addresses' | 'nat'>[];
   readonly uplink?: string | undefined;
+  readonly parent?: string | undefined;
 }
 
 /** LXD starts a process for each OVN port to list the allocations, so a scrape does not wait for a long list. */
@@ -24,7 +25,7 @@ interface KnownSubnets {
   readonly byNetwork: ReadonlyMap<string | undefined, readonly NetworkAllocation[]>;
 }
 
-/** Finds the subnets and the uplinks of networks whose settings are hidden. */
+/** Finds the subnets, uplinks and parents of networks whose settings are hidden. */
 export class HiddenNetworks {
   readonly #api: Pick<LxdApi, 'get'>;
   readonly #memo: Memo;
@@ -55,11 +56,15 @@ export class HiddenNetworks {
     ]);
     const uplinks = uplinksByUser(candidates, project);
     const known = this.#known.get(project);
-    return new Map(
-      names
-        .filter((name) => known?.names.has(name))
-        .map((name) => [name, { subnets: known?.byNetwork.get(name) ?? [], uplink: uplinks.get(name) }]),
-    );
+    const revealed = new Map<string, RevealedSettings>();
+    for (const network of hidden.filter(({ name }) => known?.names.has(name))) {
+      const uplink = uplinks.get(network.name);
+      const parent = uplink
+        ? undefined
+        : (findParent(network, project, networks, project) ?? findParent(network, project, candidates, 'default'));
+      revealed.set(network.name, { subnets: known?.byNetwork.get(network.name) ?? [], uplink, parent });
+    }
+    return revealed;
   }
 
   #refresh(project: string, names: readonly string[]): Promise<unknown> {
@@ -93,3 +98,16 @@ const uplinksByUser = (networks: readonly Network[], project: string): ReadonlyM
       }),
     ),
   );
+
+/** A parent lists its children as users. Unlike a peer, a child doesn't list it in return. */
+const findParent = (child: Network, project: string, candidates: readonly Network[], theirProject: string) =>
+  candidates.find(
+    (other) =>
+      other.type === 'ovn' && isUsedBy(other, project, child.name) && !isUsedBy(child, theirProject, other.name),
+  )?.name;
+
+const isUsedBy = ({ used_by: urls }: Network, project: string, name: string): boolean =>
+  (urls ?? []).some((url) => {
+    const user = url.startsWith('/1.0/networks/') ? decodeEntity(url) : undefined;
+    return user?.project === project && user.name === name;
+  });

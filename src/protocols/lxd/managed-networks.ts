@@ -32,10 +32,11 @@ export class ManagedNetworks {
     this.#memo = memo;
   }
 
-  /** The networks of a project that has its own. Empty if the project was deleted. */
+  /** The networks of a project that has its own, without shared ones. Empty if the project was deleted. */
   async of(project: string, signal: AbortSignal): Promise<readonly Network[]> {
     if (project === 'default') return this.#memo.read(`${PATH} of default`, maxAge.list, () => this.#ofDefault(signal));
-    return ((await listInProject<Network>(this.#cluster, 'networks', project, signal)) ?? []).filter(isManaged);
+    const listed = (await listInProject<Network>(this.#cluster, 'networks', project, signal)) ?? [];
+    return listed.filter((network) => isManaged(network) && network.project !== 'default');
   }
 
   /**

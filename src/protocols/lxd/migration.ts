@@ -7,7 +7,7 @@ const isVirtualDisk = ({ source = '' }: Readonly<Record<string, string>>): boole
 
 /**
  * Whether LXD would not migrate the instance because of this device (`CanMigrate` of lxd/device). Ignores disks in
- * storage pools and devices on a bridge, because the result would depend on the pool or bridge.
+ * storage pools and devices on a bridge or a network, because the result would depend on the pool, bridge or network.
  */
 export function preventsMigration(device: Readonly<Record<string, string>>, server: string): boolean {
   switch (device['type']) {
@@ -20,3 +20,7 @@ export function preventsMigration(device: Readonly<Record<string, string>>, serv
       return device['type'] !== 'none' && device['type'] !== 'tpm';
   }
 }
+
+/** Whether a NIC on a managed network of this type can't migrate. */
+export const isLocalNetworkType = (type: string, server: string | undefined): boolean =>
+  type === 'routed' || (type === 'physical' && server === 'lxd');

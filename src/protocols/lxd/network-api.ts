@@ -5,6 +5,8 @@ export interface Network {
   readonly name: string;
   readonly type: string;
   readonly managed: boolean;
+  /** Its owner. The list of another project includes the networks that Incus shares with it from `default`. */
+  readonly project?: string;
   /**
    * Created, Pending, Errored, Unavailable, Unknown; empty for unmanaged networks. In a cluster, only a request for one
    * network with `?target=` returns the status on a member, and the keys that differ between members, such as `parent`.

@@ -131,8 +131,10 @@ export interface NicFacts {
   readonly vlan?: string;
   /** `ipv4.address=none` */
   readonly hasNoIpv4?: true;
-  /** Set if it has addresses, but not even a link-local one of IPv6. */
+  /** Set for `ipv6.address=none`, or if it has addresses, but not even a link-local one of IPv6. */
   readonly isIpv6Off?: true;
+  /** `connected=false` of Incus: its link is down on purpose. */
+  readonly isDisconnected?: true;
   readonly acls?: readonly string[];
   /** Global addresses of the interface without prefix length. */
   readonly addresses: readonly string[];

@@ -8,11 +8,15 @@ export interface NetworkFacts {
   readonly kind: string;
   /** Uplink network of an OVN network, in the project `default`. */
   readonly uplink?: string;
+  /** `PROJECT/NAME` of the network whose router it shares, and whose `uplink`, `isIsolated` and `nexthop` it has. */
+  readonly parent?: string;
+  /** Set for an OVN network with `network=none`. */
+  readonly isIsolated?: true;
   readonly ipv4: NetworkFamilyFacts;
   readonly ipv6: NetworkFamilyFacts;
   /**
    * Set if the server lists no settings, as for an identity that may not edit the network. At most the uplink, the
-   * subnets and their NAT are then known.
+   * parent, the subnets and their NAT are then known.
    */
   readonly isConfigHidden?: true;
   /** Whether it configures peers for LXD's BGP server (`bgp.peers.*`). */

@@ -74,6 +74,8 @@ export interface VswitchFacts {
   readonly vswitchd?: 'silent' | 'stopped' | undefined;
   /** Number of interfaces of instances that are connected to it. */
   readonly instancePorts?: number;
+  /** The ports of instances whose interface ovn-controller has not marked with `ovn-installed`. */
+  readonly uninstalledPorts?: readonly Pick<PortFacts, 'device' | 'instanceUuid' | 'network'>[];
   /** Usage of the connection tracking table, for the datapath with the highest usage. */
   readonly connectionsRatio?: number | undefined;
 }
@@ -213,7 +215,7 @@ export interface GatewayFacts {
   readonly candidates: readonly GatewayCandidate[];
 }
 
-/** The router of a network of LXD or Incus. Addresses have no prefix length. */
+/** The router of a network of LXD or Incus, which a child shares with its parent. Addresses have no prefix length. */
 export interface RouterFacts {
   readonly network: string;
   /** Addresses on the uplink; empty for an isolated network. */

@@ -1,6 +1,6 @@
 import { plural } from '../../checks/framework/finding.ts';
 import { isUnknownList } from '../../model/known-list.ts';
-import { areListenersKnown } from '../../model/network/index-of-networks.ts';
+import { areListenersKnown, ovnNamesByNetwork } from '../../model/network/index-of-networks.ts';
 import { thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { WHOLE } from '../../usage/measures.ts';
@@ -80,13 +80,15 @@ export const network: View = (page) => {
   if (!row) return undefined;
   const { gateway, id, network: facts, status } = row;
   const listeners = listenAddressesOf(facts);
+  const ovnName = ovnNamesByNetwork(page.facts).get(id);
   const description = [
     facts.kind,
     subnetsOf(facts).join(', '),
+    facts.parent && `child of ${facts.parent}`,
     facts.uplink && `uplink ${facts.uplink}`,
     listeners.length > 0 && `listens on ${listeners.slice(0, 6).join(', ')}`,
     !areListenersKnown(facts) && 'forwards and load balancers not read',
-    gateway && `${gateway.network} in OVN`,
+    ovnName && `${ovnName} in OVN`,
   ];
   const thing = thingOf('network', facts.project, facts.name);
   const body = (

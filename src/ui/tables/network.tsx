@@ -31,16 +31,19 @@ export interface NetworkRow {
 }
 
 export const networksOf = (facts: FactsView, { nics, project }: InstanceFacts): readonly string[] =>
-  nics.flatMap(({ network }) => (network === undefined ? [] : `${networkProjectLookup(facts)(project)}/${network}`));
+  nics.flatMap(({ network }) =>
+    network === undefined ? [] : `${networkProjectLookup(facts)(project, network)}/${network}`,
+  );
 
 /** By project and name of the network. */
 const instanceCounts = oncePerView((facts) => {
   const counts = new Map<string, Map<string | undefined, number>>();
   const projectOf = networkProjectLookup(facts);
-  for (const { nics, project } of viewCluster(facts).instances ?? []) {
-    const ofProject = counts.getOrInsertComputed(projectOf(project), () => new Map<string | undefined, number>());
-    for (const { network } of nics) ofProject.set(network, (ofProject.get(network) ?? 0) + 1);
-  }
+  for (const { nics, project } of viewCluster(facts).instances ?? [])
+    for (const { network } of nics) {
+      const ofProject = counts.getOrInsertComputed(projectOf(project, network), () => new Map());
+      ofProject.set(network, (ofProject.get(network) ?? 0) + 1);
+    }
   return counts;
 });
 

@@ -39,10 +39,11 @@ function ofInstance(facts: FactsView, instance: InstanceFacts | undefined): read
 
 function ofNetwork(network: NetworkFacts | undefined, aclsOfNic: readonly string[] = []): readonly string[] {
   if (!network) return [];
-  const { acls = [], name, project, uplink } = network;
+  const { acls = [], name, parent, project, uplink } = network;
   const ofNetwork = [
     thingId('network', project, name),
     ...[...acls, ...aclsOfNic].map((acl) => thingId('acl', project, acl)),
   ];
+  if (parent) ofNetwork.push(thingId('network', ...parent.split('/')));
   return uplink === undefined ? ofNetwork : [...ofNetwork, thingId('network', 'default', uplink)];
 }

@@ -39,3 +39,9 @@ test('requests nothing if the settings are visible', async () => {
   expect(await reveal({ ...ovn('a'), config: { network: 'UPLINK' } })).toEqual({});
   expect(get).not.toHaveBeenCalled();
 });
+
+test('a network that uses another is its child, unless they are peers', async () => {
+  const usedBy = (name: string, user: string) => ({ ...ovn(name), used_by: [`/1.0/networks/${user}?project=web`] });
+  const revealed = await start().reveal(usedBy('core', 'child'), ovn('child'), usedBy('x', 'y'), usedBy('y', 'x'));
+  expect(Object.values(revealed).map(({ parent }) => parent)).toEqual([undefined, 'core', undefined, undefined]);
+});

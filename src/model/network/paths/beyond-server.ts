@@ -4,9 +4,10 @@ import type { LinkFacts, NetworkFacts } from '../../../sources/lxd/facts.ts';
 import { currentList } from '../../known-list.ts';
 import { oncePerView } from '../../once-per-view.ts';
 import { exchangedFamilies } from '../../redundancy/services/routing.ts';
-import { auditTable } from '../../routing/audit.ts';
+import { auditTable, type RouteAudit } from '../../routing/audit.ts';
 import { planRoutes } from '../../routing/plan.ts';
-import { routesOf } from '../../routing/routes.ts';
+import { parsePrefix } from '../../routing/prefix.ts';
+import { routesOf, withoutForeignRoutes } from '../../routing/routes.ts';
 import { thingOf } from '../../things.ts';
 import { linkThing, portThing, sessionThing } from '../../things-of-facts.ts';
 import { findCables } from '../cables.ts';
@@ -75,11 +76,12 @@ export const defaultPlan = oncePerView((facts) => planRoutes(facts, { ignore: []
 /** Unlike `auditRouters`, this does not change which prefixes the routers are asked for in later cycles. */
 const auditNetworks = oncePerView((facts) => {
   const plan = defaultPlan(facts);
-  return facts
+  const audits = facts
     .of(frrFacts)
     .flatMap(({ facts: { peers = [], routes }, target, up }) =>
       up && routes ? auditTable(plan, target, routes, peers) : [],
     );
+  return withoutForeignRoutes(plan, audits);
 });
 
 /**
@@ -111,10 +113,12 @@ function sourcesOf(network: NetworkFacts | undefined): readonly string[] {
 }
 
 function routeStep(facts: FactsView, network: NetworkFacts): Step | undefined {
-  const routerCount = facts.reachability(frrFacts).length;
   const nexthops = [network.ipv4.nexthop, network.ipv6.nexthop];
+  // A parent and its children have the same next hops.
+  const ownPrefixes = sourcesOf(network).map((source) => parsePrefix(source)?.text);
+  const isOwn = ({ labels }: RouteAudit) => nexthops.includes(labels.nexthop) && ownPrefixes.includes(labels.prefix);
   const routesByRouter = auditNetworks(facts)
-    .map((audit) => routesOf(audit).filter(({ labels }) => nexthops.includes(labels.nexthop)))
+    .map((audit) => routesOf(audit).filter(isOwn))
     .filter((routes) => routes.length > 0);
   const complete = routesByRouter.filter((routes) => !routes.some(({ missing }) => missing)).length;
   const all = routesByRouter.flat();
@@ -123,6 +127,10 @@ function routeStep(facts: FactsView, network: NetworkFacts): Step | undefined {
   if (lost) return lostRouteStep(lost);
   const [name] = prefixes;
   if (name === undefined) return undefined;
+  const foreignRouters = auditNetworks(facts).filter(({ destinations }) =>
+    destinations.some((destination) => destination?.prefix === name && destination.routes.length === 0),
+  );
+  const routerCount = facts.reachability(frrFacts).length - foreignRouters.length;
   const state = complete < routerCount ? 'degraded' : 'up';
   return { kind: 'route', name, state, status: `on ${complete} of ${routerCount} routers` };
 }

@@ -6,7 +6,7 @@ import { currentList } from '../../known-list.ts';
 import { oncePerView } from '../../once-per-view.ts';
 import { parsePrefix } from '../../routing/prefix.ts';
 import { type Thing, thingOf } from '../../things.ts';
-import { gatewaysByNetwork, networkProjectLookup, networksByName } from '../index-of-networks.ts';
+import { gatewaysByNetwork, networkOfNic } from '../index-of-networks.ts';
 import { currentLinks, currentUplinks } from '../links.ts';
 import { movingGateways } from '../moving-gateways.ts';
 import { linkSteps, lostRouteStep, routingSteps, uplinkSteps } from './beyond-server.ts';
@@ -15,7 +15,7 @@ import { type Path, type PathFaults, type Step, serverStep, sharedSteps, toPath,
 /** The path from each network device of an instance to the internet, as far as the sources know it. */
 export const pathsToInternet = (facts: FactsView, instance: InstanceFacts, faults: PathFaults): readonly Path[] =>
   instance.nics.map((nic) => {
-    const network = networksByName(facts).get(`${networkProjectLookup(facts)(instance.project)}/${nic.network}`);
+    const network = networkOfNic(facts, instance, nic);
     const port = portsByInstance(facts)
       .get(instance.uuid ?? '')
       ?.find(({ device }) => device === nic.device);
@@ -46,6 +46,7 @@ function portStep(instance: InstanceFacts, nic: NicFacts, port: PortFacts | unde
   const step = { kind: 'port', name: nic.device, needs: isOvn ? ovnThingsOf(instance.member) : [] } as const;
   if (instance.configUnknown || instance.state === 'error') return { ...step, state: 'unknown', status: 'not read' };
   if (!isRunning(instance)) return { ...step, state: 'idle', status: instance.state };
+  if (nic.isDisconnected) return { ...step, state: 'idle', status: 'disconnected' };
   if (port?.state === 'down' || port?.state === 'disabled') return { ...step, state: 'down', status: port.state };
   const [address] = nic.addresses;
   if (port?.state === 'up') return { ...step, state: 'up', status: address ?? 'up' };
@@ -101,7 +102,7 @@ function networkSteps(facts: FactsView, network: NetworkFacts, faults: PathFault
 function ovnSteps(facts: FactsView, network: NetworkFacts, faults: PathFaults, member: string): readonly Step[] {
   const gateway = gatewaysByNetwork(facts).get(`${network.project}/${network.name}`);
   if (gateway) return stepsOfGateway(facts, gateway, faults, network, member);
-  if (network.uplink === 'none') return [{ kind: 'gateway', name: 'OVN', state: 'idle', status: 'isolated' }];
+  if (network.isIsolated) return [{ kind: 'gateway', name: 'OVN', state: 'idle', status: 'isolated' }];
   const unread: Step = { kind: 'gateway', name: 'OVN', state: 'unknown', status: 'not read' };
   return [unread, ...routingSteps(facts, network, faults)];
 }
@@ -116,7 +117,8 @@ export function stepsOfGateway(
 ): readonly Step[] {
   const fault = faults.about('gateway', gateway.network) ?? faults.cutting('gateway', gateway.network);
   const host = gateway.active?.member;
-  const routing = sharedSteps(faults, `routing ${gateway.network}`, () => routingSteps(facts, network, faults));
+  const key = network ? `${network.project}/${network.name}` : gateway.network;
+  const routing = sharedSteps(faults, `routing ${key}`, () => routingSteps(facts, network, faults));
   if (host === undefined) {
     const unbound: Step = { kind: 'gateway', name: 'none', state: 'down', status: 'on no server' };
     return [withFaults(unbound, fault), ...routing];

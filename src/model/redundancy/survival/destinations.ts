@@ -8,6 +8,7 @@ import {
   type ProjectFacts,
 } from '../../../sources/lxd/facts.ts';
 import { instancesByMember, knownInstances } from '../../instances/index-of-instances.ts';
+import { usesLocalDevice } from '../../instances/local-devices.ts';
 import { knownList } from '../../known-list.ts';
 import { usesMemory } from '../../members/host-memory.ts';
 import { membersByName, onlineMembers } from '../../members/index-of-members.ts';
@@ -45,7 +46,7 @@ export function findDestinations(
   const candidates = members.filter(({ name }) => name !== lostMember);
   const placements = new Map<string, Placement>();
   return (instancesByMember(facts).get(lostMember) ?? []).filter(usesMemory).map((instance) => {
-    const pinReason = findPinReason(instance, context);
+    const pinReason = findPinReason(facts, instance, context);
     if (pinReason) return { instance, members: [], obstacle: pinReason };
     const demands = demandsOf(instance, context);
     const placement = placements.get(demands) ?? place(instance, candidates, context);
@@ -126,12 +127,14 @@ const stoppingPolicies: ReadonlySet<string | undefined> = new Set(['stop', 'forc
 const movingPolicies: ReadonlySet<string | undefined> = new Set(['migrate', 'live-migrate', 'refresh-migrate']);
 
 function findPinReason(
-  { evacuate, hasLocalDevice, parentBridges = [], pools }: InstanceFacts,
+  facts: FactsView,
+  instance: InstanceFacts,
   { localPools, managedNetworks }: Context,
 ): Obstacle | undefined {
+  const { evacuate, parentBridges = [], pools } = instance;
   if (stoppingPolicies.has(evacuate)) return 'policy';
   const isOnLocalBridge = parentBridges.some((bridge) => managedNetworks?.has(bridge) === false);
-  if ((hasLocalDevice || isOnLocalBridge) && !movingPolicies.has(evacuate)) return 'device';
+  if ((usesLocalDevice(facts, instance) || isOnLocalBridge) && !movingPolicies.has(evacuate)) return 'device';
   return pools.some((pool) => localPools.has(pool)) ? 'pool' : undefined;
 }
 

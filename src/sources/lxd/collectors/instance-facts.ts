@@ -115,7 +115,11 @@ function readNics(instance: Instance): NicFacts[] {
     const addresses = ofAllScopes.filter(({ scope }) => scope === 'global').map(({ address }) => address);
     const readLists = (key: string) => splitLists(settings[`ipv4.${key}`], settings[`ipv6.${key}`]);
     const network = settings['network'] ?? settings['parent'];
-    const fixed = readLists('address').filter((address) => isIP(address));
+    // The address of an OCI container can have a prefix length.
+    const fixed = readLists('address')
+      .map((address) => address.replace(/\/\d+$/, ''))
+      .filter((address) => isIP(address));
+    const lacksIpv6 = addresses.length > 0 && !ofAllScopes.some(({ address }) => address.includes(':'));
     const last = splitLists(config?.[`volatile.${device}.last_state.ip_addresses`]);
     const assigned = [...fixed, ...last.filter((address) => !fixed.some((other) => isIP(other) === isIP(address)))];
     const optional = {
@@ -126,7 +130,8 @@ function readNics(instance: Instance): NicFacts[] {
       nictype: settings['nictype'],
       vlan: settings['vlan'],
       hasNoIpv4: settings['ipv4.address'] === 'none' || undefined,
-      isIpv6Off: (addresses.length > 0 && !ofAllScopes.some(({ address }) => address.includes(':'))) || undefined,
+      isIpv6Off: lacksIpv6 || settings['ipv6.address'] === 'none' || undefined,
+      isDisconnected: parseBoolean(settings['connected']) === false || undefined,
       fixedAddresses: unlessEmpty(fixed),
       acls: readAcls(settings),
       routes: unlessEmpty(readLists('routes')),

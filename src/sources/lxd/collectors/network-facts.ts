@@ -8,17 +8,24 @@ import { isIncomplete, type ListedNetwork } from '../../../protocols/lxd/network
 import { knownFacts, type ListenerFacts, type NetworkFacts, type NetworkFamilyFacts } from '../facts.ts';
 import type { ListenerTargetFacts, PortRange, ProxyFacts } from '../network-facts.ts';
 
-/** https://documentation.ubuntu.com/lxd/latest/reference/networks/ lists the keys of each network type. */
-export function readNetworkFacts(listed: ListedNetwork): NetworkFacts {
-  const { failures, forwards, loadBalancers, network, project, revealed } = listed;
-  const config = revealed ? toConfig(revealed) : (network.config ?? {});
+/**
+ * https://documentation.ubuntu.com/lxd/latest/reference/networks/ lists the keys of each network type.
+ * @param all the networks of all projects, among which the parent is searched
+ */
+export function readNetworkFacts(listed: ListedNetwork, all: readonly ListedNetwork[] = []): NetworkFacts {
+  const { failures, forwards, loadBalancers, network, project } = listed;
+  const config = configOf(listed);
+  const parent = findParent(listed, all);
+  const routerConfig = parent ? configOf(parent) : config;
   const unlessFailed = (list: string): NetworkListener[] | undefined => (failures.has(list) ? undefined : []);
   return {
     project,
     name: network.name,
     kind: network.type,
     ...knownFacts({
-      uplink: network.type === 'ovn' ? readSetting(config['network']) : undefined,
+      uplink: network.type === 'ovn' ? readSetting(routerConfig['network']) : undefined,
+      parent: parent && `${parent.project}/${parent.network.name}`,
+      isIsolated: routerConfig['network'] === 'none' || undefined,
       dhcpRanges: hasDhcp(network) ? readRanges(config['ipv4.dhcp.ranges']) : undefined,
       up: network.status && network.status !== 'Unknown' ? network.status === 'Created' : undefined,
       isConfigHidden: isConfigHidden(network) || undefined,
@@ -28,8 +35,8 @@ export function readNetworkFacts(listed: ListedNetwork): NetworkFacts {
       acls: readAcls(config),
       isIncomplete: isIncomplete(network) || undefined,
     }),
-    ipv4: readFamily(config, 'ipv4'),
-    ipv6: readFamily(config, 'ipv6'),
+    ipv4: readFamily(config, routerConfig, 'ipv4'),
+    ipv6: readFamily(config, routerConfig, 'ipv6'),
     hasBgpPeers: hasBgpPeers(config),
     forwards: (forwards ?? unlessFailed('forwards'))?.map(readListener),
     loadBalancers: (loadBalancers ?? unlessFailed('load-balancers'))?.map((balancer) => ({
@@ -39,9 +46,23 @@ export function readNetworkFacts(listed: ListedNetwork): NetworkFacts {
   };
 }
 
-const toConfig = ({ subnets, uplink = '' }: RevealedSettings): Readonly<Record<string, string>> =>
+type Config = Readonly<Record<string, string>>;
+
+const configOf = ({ network, revealed }: ListedNetwork): Config =>
+  revealed ? toConfig(revealed) : (network.config ?? {});
+
+/** The parent of an OVN network is in its own project, or is shared from `default`. */
+function findParent(child: ListedNetwork, all: readonly ListedNetwork[]): ListedNetwork | undefined {
+  const name = child.network.type === 'ovn' && configOf(child)['parent'];
+  if (!name) return undefined;
+  const findIn = (project: string) => all.find((other) => other.project === project && other.network.name === name);
+  return findIn(child.project) ?? findIn('default');
+}
+
+const toConfig = ({ parent = '', subnets, uplink = '' }: RevealedSettings): Config =>
   Object.fromEntries([
     ['network', uplink],
+    ['parent', parent],
     ...subnets.flatMap(({ addresses: address, nat }) => {
       const family = address.includes(':') ? 'ipv6' : 'ipv4';
       return [
@@ -51,7 +72,7 @@ const toConfig = ({ subnets, uplink = '' }: RevealedSettings): Readonly<Record<s
     }),
   ]);
 
-export const readAcls = (config: Readonly<Record<string, string>>): readonly string[] | undefined =>
+export const readAcls = (config: Config): readonly string[] | undefined =>
   config['security.acls']?.split(',').map((name) => name.trim());
 
 const hasDhcp = ({ config, type }: Network): boolean =>
@@ -66,7 +87,7 @@ const readRanges = (text = ''): [first: string, last: string][] =>
     return isIPv4(first) && isIPv4(last) ? [[first, last] as [string, string]] : [];
   });
 
-function readFamily(config: Readonly<Record<string, string>>, family: 'ipv4' | 'ipv6'): NetworkFamilyFacts {
+function readFamily(config: Config, routerConfig: Config, family: 'ipv4' | 'ipv6'): NetworkFamilyFacts {
   const nexthop = config[`bgp.${family}.nexthop`];
   return {
     nat: parseBoolean(config[`${family}.nat`]) ?? false,
@@ -75,7 +96,7 @@ function readFamily(config: Readonly<Record<string, string>>, family: 'ipv4' | '
       address: readSetting(config[`${family}.address`]),
       natAddress: readSetting(config[`${family}.nat.address`]),
       announcesInstances: parseBoolean(config[`bgp.${family}.instances`]) || undefined,
-      nexthop: readSetting(nexthop) ?? readSetting(config[`volatile.network.${family}.address`]),
+      nexthop: readSetting(nexthop) ?? readSetting(routerConfig[`volatile.network.${family}.address`]),
     }),
   };
 }

@@ -60,7 +60,7 @@ export const networks: ClusterCollector = {
       for (const [resource, error] of entry.failures)
         reportItemError(`${resource} of ${item}`, error, resource === 'peers' ? ['networkPeers'] : []);
       try {
-        facts.push(emitNetwork(emit, entry));
+        facts.push(emitNetwork(emit, entry, listedNetworks));
       } catch (error) {
         reportItemError(item, error);
       }
@@ -76,8 +76,8 @@ export const networks: ClusterCollector = {
   },
 };
 
-function emitNetwork(emit: Emit, listed: ListedNetwork): NetworkFacts {
-  const facts = readNetworkFacts(listed);
+function emitNetwork(emit: Emit, listed: ListedNetwork, all: readonly ListedNetwork[]): NetworkFacts {
+  const facts = readNetworkFacts(listed, all);
   const { kind, name: network, project, uplink = '' } = facts;
   const networkLabels = { project, network };
   emit(networkInfo, { ...networkLabels, kind, uplink }, 1);

@@ -95,16 +95,20 @@ function readGateways(southbound: Southbound, members: Members): readonly Gatewa
     });
 }
 
-/** The column `mac` of a router port is `MAC ADDRESS/LENGTH…`. */
+/** The column `mac` of a router port is `MAC ADDRESS/LENGTH…`. The port of a child network ends in `-int-netID`. */
 function readRouters(southbound: Southbound): readonly RouterFacts[] {
   const routers = new Map<string, RouterFacts>();
+  const children: { network: string; parent: string; internal: readonly string[] }[] = [];
   for (const { logical_port, mac } of southbound.table('Port_Binding').rows.values()) {
-    const [, network, side] = /^((?:lxd|incus)-net\d+)-lr-lrp-(ext|int)$/.exec(logical_port) ?? [];
+    const [, network, side, child] = /^((?:lxd|incus)-net\d+)-lr-lrp-(ext|int)(-net\d+)?$/.exec(logical_port) ?? [];
     if (network === undefined) continue;
     const addresses = [...mac].flatMap((text) => text.split(' ').slice(1)).map((cidr) => cidr.replace(/\/.*/, ''));
     const router = routers.get(network) ?? { network, external: [], internal: [] };
-    routers.set(network, { ...router, [side === 'ext' ? 'external' : 'internal']: addresses });
+    if (child) children.push({ network: `incus${child}`, parent: network, internal: addresses });
+    else routers.set(network, { ...router, [side === 'ext' ? 'external' : 'internal']: addresses });
   }
+  for (const { internal, network, parent } of children)
+    routers.set(network, { network, external: routers.get(parent)?.external ?? [], internal });
   return [...routers.values()];
 }
 

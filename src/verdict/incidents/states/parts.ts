@@ -5,7 +5,7 @@ import { drivesByMember, thingsOfDrive } from '../../../model/hardware/drives/dr
 import { instancesByName } from '../../../model/instances/index-of-instances.ts';
 import { knownList } from '../../../model/known-list.ts';
 import { nodesByMember, zpoolThing } from '../../../model/members/hosts.ts';
-import { gatewaysByNetwork, networksByName } from '../../../model/network/index-of-networks.ts';
+import { gatewaysByNetwork, networksByName, ovnNamesByNetwork } from '../../../model/network/index-of-networks.ts';
 import type { Path, PathFaults } from '../../../model/network/paths/path.ts';
 import { pathToServer, toPath } from '../../../model/network/paths/path.ts';
 import { pathsToDisks, stepsInCeph } from '../../../model/network/paths/to-disks.ts';
@@ -46,11 +46,12 @@ export function partsOfThing(facts: FactsView, thing: Thing): readonly Thing[] {
     case 'switch':
       return ofDevice(switchFacts.source, kindsOfSwitch);
     case 'network': {
-      const { network } = gatewaysByNetwork(facts).get(name) ?? {};
-      const withListener = [thing, thingOf('listener', ...keys)];
-      return network === undefined
-        ? withListener
-        : [...withListener, thingOf('gateway', network), thingOf('network', network)];
+      const parts = [thing, thingOf('listener', ...keys)];
+      const gateway = gatewaysByNetwork(facts).get(name);
+      if (gateway) parts.push(thingOf('gateway', gateway.network));
+      const ovnName = ovnNamesByNetwork(facts).get(name);
+      if (ovnName) parts.push(thingOf('network', ovnName));
+      return parts;
     }
     case 'pool': {
       const pool = poolNamed(facts, name);

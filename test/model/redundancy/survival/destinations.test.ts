@@ -41,6 +41,9 @@ function viewFacts(members: readonly object[], instances: readonly object[], mor
   });
 }
 
+const nics = [{ device: 'eth0', network: 'n', addresses: [], externalRoutes: [] }];
+const networkOf = (kind: string, server: string) => ({ server, networks: [{ project: 'default', name: 'n', kind }] });
+
 const three = [member('a'), member('b'), member('c')];
 const strict = (policy: string) => ({
   placementGroups: [{ project: 'web', name: 'g', policy, isStrict: true }],
@@ -91,6 +94,9 @@ test.each([
     { networks: [{ project: 'default', name: 'lxdbr0' }] },
     ['b', 'c'],
   ],
+  ['no member while it is on a routed network', three, { nics }, networkOf('routed', 'incus'), 'device'],
+  ['no member while it is on a physical network of LXD', three, { nics }, networkOf('physical', 'lxd'), 'device'],
+  ['any other member on a physical network of Incus', three, { nics }, networkOf('physical', 'incus'), ['b', 'c']],
   ['any member that a scriptlet chooses', three, {}, { placementScriptlet: true }, undefined],
 ])('an instance can move to %s', (_what, members, settings, more, expected) => {
   const [found] = findDestinations(viewFacts(members, [instance(settings)], more), 'a');

@@ -65,3 +65,12 @@ test('a virtual machine has limits even if none are configured', () => {
   // If its member does not respond, its configuration is unknown.
   expect(readFactsWith({ type: 'none' }, { type, expanded_config: null })).not.toHaveProperty('memoryLimitBytes');
 });
+
+test.each([
+  [{ attached: 'false' }, []],
+  [{ connected: 'false' }, [{ isDisconnected: true }]],
+  [{ 'ipv6.address': 'none' }, [{ isIpv6Off: true }]],
+  [{ 'ipv4.address': '10.0.0.5/24' }, [{ fixedAddresses: ['10.0.0.5'] }]],
+])('a NIC of Incus with %j', (settings, nics) => {
+  expect(readFactsWith({ type: 'nic', network: 'web', ...settings }, {}, 'incus').nics).toMatchObject(nics);
+});
