@@ -94,6 +94,20 @@ function describePorts(
   });
 }
 
+/**
+ * Only ovn-controller releases a binding. If it hangs while an instance restarts, the binding of the old interface
+ * stays up, and the new interface gets no flows.
+ */
+function listStaleBindings({ vswitch }: Partial<OvnFacts>, { facts }: CheckInput): readonly PortFacts[] {
+  if (!vswitch?.uninstalledPorts?.length) return [];
+  const keyOf = (port: Pick<PortFacts, 'device' | 'instanceUuid' | 'network'>) =>
+    `${port.network} ${port.instanceUuid} ${port.device}`;
+  const uninstalled = new Set(vswitch.uninstalledPorts.map(keyOf));
+  return currentList(facts, ovnFacts, 'ports').filter(
+    (port) => port.state === 'up' && port.chassis === vswitch.systemId && uninstalled.has(keyOf(port)),
+  );
+}
+
 const ovnPortDown = defineFault({
   name: 'OvnPortDown',
   action: 'Check ovn-controller, then restart the instance',
@@ -101,7 +115,8 @@ const ovnPortDown = defineFault({
   check: {
     part: 'network',
     needs: { source: ovnFacts, collectors: ['ports'], subject: 'the state of the ports' },
-    find: forEachTarget(ovnFacts, ({ ports = [] }, input) => {
+    find: forEachTarget(ovnFacts, (ovn, input) => {
+      const { ports = [] } = ovn;
       const unbound = ports.filter(({ chassis }) => chassis === undefined);
       const down = ports.filter(({ chassis, state }) => chassis !== undefined && state === 'down');
       return [
@@ -110,6 +125,10 @@ const ovnPortDown = defineFault({
           pluralText: 'ports are bound to no chassis',
         }),
         ...describePorts(down, input, { status: 'down', pluralText: 'ports are down' }),
+        ...describePorts(listStaleBindings(ovn, input), input, {
+          status: 'not installed by ovn-controller',
+          pluralText: 'ports are not installed by ovn-controller',
+        }),
       ];
     }),
   },

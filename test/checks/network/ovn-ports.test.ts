@@ -28,3 +28,21 @@ test.each([
 test.each(['a', 'b', 'old', 'none'])('a port on the wrong member is found if OVN has the location %s', (location) => {
   expect(isReported({ boundOn: 'b', location })).toBe(true);
 });
+
+test.each([
+  ['its binding is up', {}, ['the port eth0 of default/www is not installed by ovn-controller']],
+  ['its binding is down', { state: 'down' }, ['the port eth0 of default/www is down']],
+  ['it is still bound on the source of a migration', { chassis: 'sys-2' }, []],
+  ['it is another port of the instance', { device: 'eth1' }, []],
+])('an interface without ovn-installed, if %s', (_, change, texts) => {
+  const port = { network: 'incus-net2', instanceUuid: 'u', device: 'eth0' };
+  const vswitch = { member: 'a', systemId: 'sys-1', failedInterfaces: [], uplinks: [], uninstalledPorts: [port] };
+  const findings = findingsOf({
+    lxd: lxd({ instances: [instance('www', 'a', { project: 'default', uuid: 'u' })] }),
+    ovn: [
+      { facts: { ports: [{ ...port, state: 'up', location: 'a', member: 'a', chassis: 'sys-1', ...change }] } },
+      { target: 'a', facts: { vswitch } },
+    ],
+  });
+  expect(findings.filter(({ check }) => check === 'OvnPortDown').map(({ text }) => text)).toEqual(texts);
+});

@@ -1,5 +1,6 @@
 import { counter, type Emit, emitKnown, emitValues, gauge } from '../../../engine/metric.ts';
 import type { Vswitch, VswitchCollector } from '../vswitch/client.ts';
+import { listInstanceInterfaces, listUninstalledPorts } from '../vswitch/instance-ports.ts';
 import type { Datapath } from '../vswitch/status.ts';
 import { findFailedInterfaces, readUplinks } from '../vswitch/uplinks.ts';
 
@@ -92,18 +93,13 @@ export const vswitches: VswitchCollector = {
         encapAddresses: settings?.external_ids.get('ovn-encap-ip')?.split(/[\s,]+/),
         controller: controller?.state,
         vswitchd: vswitchd?.problem,
-        instancePorts: countInstancePorts(vswitch),
+        instancePorts: listInstanceInterfaces(vswitch).length,
+        uninstalledPorts: listUninstalledPorts(vswitch),
         connectionsRatio: maxConnectionsRatio(datapaths),
       },
     };
   },
 };
-
-/** The interface of an instance that has crashed remains in the database, with an error. */
-const countInstancePorts = (vswitch: Vswitch): number =>
-  [...vswitch.table('Interface').rows.values()].filter(
-    ({ error, external_ids }) => external_ids.has('iface-id') && error === undefined,
-  ).length;
 
 function maxConnectionsRatio(datapaths: readonly Datapath[]): number | undefined {
   const ratios = datapaths.flatMap(({ connectionLimit: limit, connections: count }) =>
