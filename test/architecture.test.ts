@@ -80,6 +80,7 @@ const layers: Readonly<Record<string, readonly string[] | 'all earlier'>> = {
     'memory',
     'look-up',
     'merge',
+    'plain-text',
     'size-limits',
     'steady-counter',
     'text/read-family',

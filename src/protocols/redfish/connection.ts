@@ -8,13 +8,14 @@ import { LoginGuard } from '../login-guard.ts';
 import type { TlsOptions } from '../tls/connector.ts';
 import type { ServerCertificate } from '../tls/server-certificate.ts';
 import { runWithSignals } from '../with-timeout.ts';
+import { errorMessageOf } from './error-message.ts';
 import type { Resource } from './resource.ts';
 
 export interface RedfishOptions extends TlsOptions {
   /** `https://HOST` or `https://HOST:PORT`. */
   readonly origin: string;
   readonly user: string;
-  /** Called for each request with `basic`, and for each login with `session`. The password is not stored. */
+  /** Called for each request with `basic`, for each login with `session`, and for errors. The password is not stored. */
   readonly password: () => string;
   /** `basic` creates no session on the BMC; `session` logs in once, and logs out on close. */
   readonly authentication: 'basic' | 'session';
@@ -110,23 +111,32 @@ export class RedfishConnection {
     if (status === 401 || status === 403) throw this.#describeDenial(path, response, required);
     if (!missingStatuses.includes(status)) {
       const code = status >= 500 || status === 429 ? 'unavailable' : 'protocol';
-      throw new SourceError(code, `GET ${path}: HTTP ${status}`);
+      throw new SourceError(code, `GET ${path}: HTTP ${status}${this.#quote(response)}`);
     }
     if (!required) return undefined;
     throw new SourceError('unsupported', `GET ${path}: ${status === 404 ? 'not found (404)' : `HTTP ${status}`}`);
   }
 
   /** Some BMCs return 401 instead of 403 for single resources. Supermicro's return 403 for features without a licence. */
-  #describeDenial(path: string, { body, status }: HttpResponse, required: boolean): SourceError {
+  #describeDenial(path: string, response: HttpResponse, required: boolean): SourceError {
+    const { body, status } = response;
+    const quote = this.#quote(response);
     if (required && status === 401)
-      return this.#recordRejectedLogin(`the BMC rejects the configured user or password (401 to GET ${path})`);
+      return this.#recordRejectedLogin(`the BMC rejects the configured user or password (401 to GET ${path})${quote}`);
     if (this.#deniedPaths.size < MAX_DENIED_PATHS) this.#deniedPaths.add(path);
     if (!required && /licen[sc]e/i.test(body.toString('utf8', 0, 4096)))
       return new SourceError('unsupported', `GET ${path}: the BMC requires a licence (${status})`);
-    return new SourceError(
-      'forbidden',
-      `GET ${path}: permission denied (${status}): give the user the privilege Login, as in the role ReadOnly, or the role Operator if it has that`,
-    );
+    const advice = ': give the user the privilege Login, as in the role ReadOnly, or the role Operator if it has that';
+    return new SourceError('forbidden', `GET ${path}: permission denied (${status})${quote || advice}`);
+  }
+
+  /** The BMC's own message, to append to an error. Empty if the response has none. */
+  #quote({ body }: HttpResponse): string {
+    const password = this.#options.password();
+    const credentials = basic(this.#options.user, password).replaceAll(/^Basic |=+$/g, '');
+    const secrets = [password, JSON.stringify(password).slice(1, -1), credentials, this.#session?.token ?? ''];
+    const message = errorMessageOf(body, secrets.filter(Boolean));
+    return message ? `: the BMC says "${message}"` : '';
   }
 
   async #request(path: string, signal: AbortSignal): Promise<HttpResponse> {
@@ -149,8 +159,11 @@ export class RedfishConnection {
     const response = await this.#send({ method: 'POST', path: SESSIONS_PATH, headers, body, signal });
     const token = response.headers['x-auth-token'];
     if (response.status === 401 || response.status === 403)
-      throw this.#recordRejectedLogin(`the BMC rejects the configured user or password (${response.status})`);
-    if (response.status >= 400) throw new SourceError('unavailable', `login failed: HTTP ${response.status}`);
+      throw this.#recordRejectedLogin(
+        `the BMC rejects the configured user or password (${response.status})${this.#quote(response)}`,
+      );
+    if (response.status >= 400)
+      throw new SourceError('unavailable', `login failed: HTTP ${response.status}${this.#quote(response)}`);
     if (typeof token !== 'string') throw new SourceError('protocol', 'the response to the login has no X-Auth-Token');
     this.sessions++;
     const { location } = response.headers;

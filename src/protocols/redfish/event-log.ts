@@ -1,7 +1,14 @@
 import { objectsIn } from '../json.ts';
 import type { EntrySummary, OnRedfishEntry, RedfishEntry } from './log-entry.ts';
 import { summarizeEntry } from './log-entry.ts';
-import { expandPath, isExpanded, nextPageOf, type RedfishReader, type ReportError } from './reader.ts';
+import {
+  expandPath,
+  isExpanded,
+  missingPageError,
+  nextPageOf,
+  type RedfishReader,
+  type ReportError,
+} from './reader.ts';
 import { linkOf, numberOf, pathKeyOf, pathOf, type Resource, textOf } from './resource.ts';
 
 /** Number of entries in one log that have one severity: `ok`, `warning`, `critical` or `unknown`. */
@@ -168,9 +175,13 @@ class EventLog {
       if (!mayRequest()) return;
       const request = current.requests[0] as PendingRequest;
       const { fallback, isPage, path } = request;
-      const resource = await reader.read(path, signal, fallback ? () => undefined : reportError);
+      let failure: unknown;
+      const resource = await reader.read(path, signal, (_, error) => {
+        failure = error;
+      });
       this.#hasPageFailed = !resource && !fallback && isPage;
-      if (this.#hasPageFailed) return;
+      if (this.#hasPageFailed) return reportError(path, failure ?? missingPageError(path));
+      if (failure && !fallback) reportError(path, failure);
       current.requests.shift();
       this.#addResponse(current, request, resource);
     }

@@ -3,7 +3,7 @@ import { objectsIn } from '../json.ts';
 import { runWithTimeout } from '../with-timeout.ts';
 import type { RedfishConnection } from './connection.ts';
 import { NotReadYetError } from './paced-connection.ts';
-import { linkOf, pathOf, type Resource, textOf } from './resource.ts';
+import { linkOf, numberOf, pathOf, type Resource, textOf } from './resource.ts';
 
 /** Reports a resource that could not be read. */
 export type ReportError = (path: string, error: unknown) => void;
@@ -14,9 +14,12 @@ export const isExpanded = (item: Resource): boolean => Object.keys(item).some((k
 /** Adds the query that makes the BMC embed the resources of a collection in the response. */
 export const expandPath = (path: string): string => `${path}?$expand=.($levels=1)`;
 
-/** Path of the next page of a collection. */
+/** Path of the next page of a collection. A host in the link is ignored, so that the login only goes to this BMC. */
 export const nextPageOf = (page: Resource): string | undefined =>
-  textOf(page, 'Members@odata.nextLink', '@odata.nextLink');
+  textOf(page, 'Members@odata.nextLink', '@odata.nextLink')?.replace(/^(https?:)?\/\/[^/]*/i, '');
+
+export const missingPageError = (path: string): SourceError =>
+  new SourceError('protocol', `GET ${path}: the collection is incomplete, because this page is missing or too short`);
 
 export const ROOT = '/redfish/v1/';
 /** A collection with more resources is truncated, and an error is reported. */
@@ -85,9 +88,15 @@ export class RedfishReader {
   /** Returns the resources on all pages of a collection. Requests linked resources one by one. */
   async readCollection(path: string | undefined, signal: AbortSignal, reportError: ReportError): Promise<Resource[]> {
     const firstPage = path === undefined ? undefined : await this.#readFirstPage(path, signal, reportError);
-    const readPage = (next: string) => this.read(next, signal, reportError);
+    // A page that has failed is also missing. Its own error says more.
+    const failedPaths = new Set<string>();
+    const reportOnce: ReportError = (failedPath, error) => {
+      if (!failedPaths.has(failedPath)) reportError(failedPath, error);
+      failedPaths.add(failedPath);
+    };
+    const readPage = (next: string) => this.read(next, signal, reportOnce);
     const resources: Resource[] = [];
-    for (const item of await this.#collectItems(firstPage, readPage, reportError)) {
+    for (const item of await this.#collectItems(firstPage, readPage, reportOnce)) {
       const resource = isExpanded(item) ? item : await this.read(pathOf(item), signal, reportError);
       if (resource) resources.push(resource);
     }
@@ -165,19 +174,22 @@ export class RedfishReader {
     const items = new Map<unknown, Resource>();
     const keyOf = (item: Resource) => pathOf(item) ?? item;
     let page = firstPage;
+    let lastLink: string | undefined;
+    let next: string | undefined;
     for (let pageCount = 0; page && pageCount < MAX_PAGES && items.size < MAX_ITEMS; pageCount++) {
       const remaining = MAX_ITEMS - items.size;
       const pageItems = objectsIn(page, 'Members');
       for (const item of pageItems.slice(0, remaining)) items.set(keyOf(item), item);
       if (pageItems.length > remaining) break;
-      const next = nextPageOf(page);
+      next = nextPageOf(page);
+      lastLink = next ?? lastLink;
       page = next === undefined ? undefined : await readPage(next);
     }
+    const isShort = lacksItems(firstPage, items.size, next !== undefined && !page);
     // Only unread items count as truncation, because on some BMCs the last page links to itself.
-    if (objectsIn(page ?? {}, 'Members').some((item) => !items.has(keyOf(item)))) {
-      const message = `the collection is too long: only its first ${items.size} resources are read`;
-      reportError(pathOf(firstPage ?? {}) ?? '', new SourceError('too_large', message));
-    }
+    if (objectsIn(page ?? {}, 'Members').some((item) => !items.has(keyOf(item))))
+      reportTooLong(firstPage, items.size, reportError);
+    else if (lastLink !== undefined && isShort) reportError(lastLink, missingPageError(lastLink));
     return [...items.values()];
   }
 
@@ -195,6 +207,17 @@ export class RedfishReader {
     this.#usesExpand = false;
     return page;
   }
+}
+
+function reportTooLong(firstPage: Resource | undefined, readCount: number, reportError: ReportError): void {
+  const message = `the collection is too long: only its first ${readCount} resources are read`;
+  reportError(pathOf(firstPage ?? {}) ?? '', new SourceError('too_large', message));
+}
+
+/** The count of the collection decides if it has one, because a BMC can link beyond its last page. */
+function lacksItems(firstPage: Resource | undefined, readCount: number, isPageMissing: boolean): boolean {
+  const count = numberOf(firstPage ?? {}, 'Members@odata.count');
+  return count === undefined ? isPageMissing : readCount < count;
 }
 
 /** Some BMCs advertise `$expand` but return 400, 403 or too much data. A timeout is not a rejection: it can be temporary. */

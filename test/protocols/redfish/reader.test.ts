@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { describeError } from '../../../src/engine/errors.ts';
 import { RedfishReader } from '../../../src/protocols/redfish/reader.ts';
+import type { Resource } from '../../../src/protocols/redfish/resource.ts';
 import { generousTimeout } from '../../support/eventually.ts';
 
 const signal = generousTimeout();
@@ -39,4 +40,28 @@ test('reports a collection that exceeds the limits', async () => {
 test('reads a collection whose last page is empty or links to itself', async () => {
   expect(await read([count(0, 512), []])).toEqual([512]);
   expect(await read([[1, 2], [3]], 1)).toEqual([3]);
+});
+
+const NEXT = `${COLLECTION}?$skip=2`;
+const membersOf = (...ids: number[]) => ({ Members: ids.map((Id) => ({ '@odata.id': `${COLLECTION}/${Id}`, Id })) });
+const incomplete = `GET ${NEXT}: the collection is incomplete, because this page is missing or too short`;
+
+test.each<[what: string, link: string, count: number | undefined, second: Resource | Error | undefined, unknown[]]>([
+  ['has a host', `https://bmc.example.net:443${NEXT}`, 3, membersOf(3), [3]],
+  ['is missing', NEXT, 3, undefined, [2, incomplete]],
+  ['is missing, without a count', NEXT, undefined, undefined, [2, incomplete]],
+  ['is missing, but the count is reached', NEXT, 2, undefined, [2]],
+  ['is empty', NEXT, 3, membersOf(), [2, incomplete]],
+  ['repeats the first', NEXT, 3, { ...membersOf(1, 2), 'Members@odata.nextLink': NEXT }, [2, incomplete]],
+  ['fails', NEXT, 3, new Error('HTTP 500'), [2, 'HTTP 500']],
+])('a collection is complete or has an error if its next page %s', async (_what, link, count, second, expected) => {
+  const get = async (path: string) => {
+    if (path === COLLECTION) return { ...membersOf(1, 2), 'Members@odata.count': count, '@odata.nextLink': link };
+    if (second instanceof Error) throw second;
+    return path === NEXT ? second : undefined;
+  };
+  const errors: string[] = [];
+  const report = (_path: string, error: unknown) => void errors.push(describeError(error));
+  const members = await new RedfishReader({ get }, 60_000).readCollection(COLLECTION, signal, report);
+  expect([members.length, ...errors]).toEqual(expected);
 });

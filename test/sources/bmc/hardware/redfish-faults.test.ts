@@ -32,6 +32,32 @@ describe('a BMC with invalid responses', () => {
     });
   });
 
+  const MessageId = 'Base.1.8.PasswordChangeRequired';
+  const details = (Message: string) => ({ '@Message.ExtendedInfo': [{ MessageId, Message }] });
+  const credentials = Buffer.from(`monitor:${PASSWORD}`).toString('base64');
+
+  test.each([
+    ['its details', { error: { message: 'Error', ...details('Change the password.') } }, 'Change the password.'],
+    ['details at the top level', details('Change\n\u001bit.'), 'Change it.'],
+    ['only a summary', { error: { message: 'The account is locked.' } }, 'The account is locked.'],
+    ['the password', details(`${PASSWORD} has expired.`), MessageId],
+    ['the encoded login', details(`Basic ${credentials} has expired.`), MessageId],
+  ])("HTTP 403 with %s shows the BMC's own message, and no secret", async (_what, body, message) => {
+    const { bmc, faults } = await start();
+    faults.set('/redfish/v1/Chassis', (response) => void response.writeHead(403).end(JSON.stringify(body)));
+    expect(await failure(bmc.identity(deadline()))).toEqual({
+      code: 'forbidden',
+      text: `GET /redfish/v1/Chassis: permission denied (403): the BMC says "${message}"`,
+    });
+  });
+
+  test("a rejected session login shows the BMC's own message", async () => {
+    const { bmc, faults } = await start({ authentication: 'session' });
+    const body = JSON.stringify(details('Change the password.'));
+    faults.set('/redfish/v1/SessionService/Sessions', (response) => void response.writeHead(403).end(body));
+    expect((await failure(bmc.identity(deadline()))).text).toContain('(403): the BMC says "Change the password."');
+  });
+
   test('HTTP 403 for a feature without a licence is unsupported', async () => {
     const { bmc, faults } = await start();
     faults.set(

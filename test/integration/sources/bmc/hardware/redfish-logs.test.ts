@@ -107,6 +107,14 @@ test('an unreadable page is named, and read again five minutes later', async () 
   expect(readings.at(-1)?.severities).toEqual({ ok: 0, warning: 198, critical: 2 });
 });
 
+test('a missing page of a log is reported', async () => {
+  const started = await start(120);
+  const page = `${ENTRIES}?$skip=${PAGE}`;
+  started.faults.set(page, (response) => void response.writeHead(404).end());
+  expect((await read(started)).severities).toEqual({});
+  expect(started.lost).toEqual([page]);
+});
+
 test('two logs with the same name are separate', async () => {
   running = await startRedfish();
   const services = `${V}/Systems/1/LogServices`;
