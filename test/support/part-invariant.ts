@@ -1,6 +1,10 @@
 import { appendFileSync } from 'node:fs';
 import type { DatedFinding } from '../../src/checks/framework/finding.ts';
+import type { FactsView } from '../../src/engine/insight.ts';
 import { listDrives } from '../../src/model/hardware/drives/drives.ts';
+import { listHardware } from '../../src/model/redundancy/services/hardware.ts';
+import type { Survey } from '../../src/model/redundancy/services/service.ts';
+import { listSwitchServices } from '../../src/model/redundancy/services/switches.ts';
 import { findingsOf, type Verdict } from '../../src/verdict/incidents/verdict.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 import { start, viewsOf } from '../verdict/assessing.ts';
@@ -40,6 +44,7 @@ interface PartFault<Part> {
 /**
  * Fails each part in turn, and then the next one of its kind too, with and without an acceptance of the first. Returns what
  * is wrong: each part must have one incident, with a text, an id and alert labels of its own, and must not hide the other.
+ * Its fault must not change the number of fans or supplies.
  */
 export async function listViolations<Part>(machine: Machine<Part>): Promise<readonly string[]> {
   const healthy = await machine.read([]);
@@ -62,6 +67,12 @@ const areSiblings = (a: DatedFinding, b: DatedFinding): boolean =>
   !a.thing.startsWith(`${b.thing}.`) &&
   !b.thing.startsWith(`${a.thing}.`);
 
+function countParts(facts: FactsView): string {
+  const survey = { facts, hasSeen: () => false, isConfigured: () => false } as unknown as Survey;
+  const services = [...listHardware(survey), ...listSwitchServices(survey)];
+  return services.map(({ of, units }) => `${units.length} ${of.component}`).join(', ');
+}
+
 async function failEachPart<Part>(machine: Machine<Part>, healthy: ObservedCluster) {
   const violations: string[] = [];
   const owners = new Map<string, string>();
@@ -69,11 +80,13 @@ async function failEachPart<Part>(machine: Machine<Part>, healthy: ObservedClust
   const rackwatch = startWatching();
   for (const part of machine.parts) {
     const complain = (text: string) => violations.push(`${machine.describe(part)}: ${text}`);
-    const before = rackwatch.read(healthy).verdict;
+    const { input: healthyInput, verdict: before } = rackwatch.read(healthy);
     if (before.incidents.length > 0) complain(`before its fault, "${before.sentence}"`);
     const observed = await machine.read([part]);
     const { input, verdict } = rackwatch.read(observed);
     if (verdict.incidents.length !== 1) complain(`${verdict.incidents.length} incidents, "${verdict.sentence}"`);
+    const [count, healthyCount] = [countParts(input.facts), countParts(healthyInput.facts)];
+    if (count !== healthyCount) complain(`${count} instead of ${healthyCount}`);
     const cause = verdict.incidents[0]?.cause;
     if (!cause) continue;
     const keys = [cause.text, cause.thing, `${cause.check} ${JSON.stringify(cause.labels)}`];

@@ -5,9 +5,9 @@ import { buildResources } from '../../../src/demo/bmc/redfish-resources.ts';
 import { readComponents } from '../../../src/sources/switch/components/components.ts';
 import { SwitchDevice } from '../../../src/sources/switch/device.ts';
 import { startAgent } from '../../protocols/snmp/agent.ts';
-import { newerTrees } from '../../sources/bmc/hardware/redfish-newer-trees.ts';
+import { fanPairTrees, newerTrees, unconnectedFans } from '../../sources/bmc/hardware/redfish-newer-trees.ts';
 import { type Tree, trees } from '../../sources/bmc/hardware/redfish-trees.ts';
-import { machineOfBoard, machineOfTree } from '../../sources/bmc/machines.ts';
+import { machineOfBoard, machineOfResources, machineOfTree } from '../../sources/bmc/machines.ts';
 import { vendorBoards } from '../../sources/bmc/vendor-boards.ts';
 import { table } from '../../sources/switch/table.ts';
 import { generousTimeout } from '../../support/eventually.ts';
@@ -28,8 +28,27 @@ test.each(Object.entries(boards))('each part of the IPMI board %s has its own in
 const allTrees = { demo: buildResources(createBoard('alpha')) as Tree, ...trees, ...newerTrees };
 
 test.each(Object.entries(allTrees))('each part of the Redfish tree %s has its own incident', (_name, tree) =>
-  expectOwnIncidents(machineOfTree(tree, /RAID\.SL\.5-1\/Controllers/)),
+  expectOwnIncidents(machineOfTree(tree, /RAID\.SL\.5-1\/Controllers|ThermalSubsystem\/Fans\/fan0/)),
 );
+
+test.each(Object.entries(fanPairTrees))(
+  'a fan and a sensor with a common %s are one part',
+  (_name, { pairs, tree }) => {
+    // Both resources report the fault of most fans. The first two fans report theirs in only one.
+    const parts = pairs.map(({ fan, sensor }, index) => [[fan], [sensor]][index] ?? [fan, sensor]);
+    return expectOwnIncidents(machineOfResources(tree, parts));
+  },
+);
+
+test('a fan that matches no sensor has its own incident, and is not counted twice', () => {
+  const { pairs, tree } = unconnectedFans;
+  return expectOwnIncidents(
+    machineOfResources(
+      tree,
+      pairs.map(({ fan }) => [fan]),
+    ),
+  );
+});
 
 const ENVMON = '1.3.6.1.4.1.9.9.13.1';
 const indexes = [1, 2, 3, 4, 5];

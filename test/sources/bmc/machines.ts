@@ -47,3 +47,11 @@ export const machineOfTree = (tree: Tree, duplicates = /^$/): Machine<ReturnType
   read: async (failed) =>
     asCluster(await readTree(failed.reduce((changed, { keys, path }) => withCritical(changed, path, keys), tree))),
 });
+
+/** Each part is a list of the resources that report its fault. */
+export const machineOfResources = (tree: Tree, parts: readonly (readonly string[])[]): Machine<readonly string[]> => ({
+  parts,
+  describe: (paths) => paths.join(' and '),
+  read: async (failed) =>
+    asCluster(await readTree(failed.flat().reduce((changed, path) => withCritical(changed, path, []), tree))),
+});

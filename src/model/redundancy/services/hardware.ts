@@ -31,7 +31,7 @@ export const removedSupplies = (
 /**
  * Lists only the power supplies that are or were installed, because BMCs also list slots that were always empty. A
  * supply works if it has a valid input and no failure or configuration error. A predicted failure is ignored. The
- * minimum comes from a redundancy sensor, or else from the server's peak power.
+ * minimum comes from a redundancy sensor, or else from the server's peak power, unless the BMC states a higher one.
  * Returns nothing if the state of a supply is unknown.
  */
 function listSupplies(bmc: Partial<BmcFacts>, owner: string, removedCount: number): Service[] {
@@ -48,16 +48,19 @@ function listSupplies(bmc: Partial<BmcFacts>, owner: string, removedCount: numbe
     owner,
     installed.map((supply) => working.includes(supply)),
   );
-  return [
-    {
-      of: { component: 'psu' },
-      units,
-      expected: units.length + removedCount,
-      minimum,
-      needs: [thingOf('supply', owner)],
-    },
-  ];
+  const expected = units.length + removedCount;
+  const stated = statedMinimumOf(installed, expected);
+  // A server can run throttled with fewer supplies than its BMC asks for.
+  const need =
+    stated > minimum
+      ? { minimum: stated, isServing: current >= minimum && powerOn === true ? true : undefined }
+      : { minimum };
+  return [{ of: { component: 'psu' }, units, expected, ...need, needs: [thingOf('supply', owner)] }];
 }
+
+/** Ignores a minimum that leaves no spare, because the BMC's redundancy group can include bays that were always empty. */
+const statedMinimumOf = (supplies: readonly PowerSupply[], expected: number): number =>
+  Math.max(0, ...supplies.map(({ neededCount = 0 }) => (neededCount < expected ? neededCount : 0)));
 
 /** Number of supplies needed for `watts`, assuming the lowest capacity for each. 1 if no capacity is known. */
 function countRequired(supplies: readonly PowerSupply[], watts: number): number {

@@ -150,6 +150,8 @@ export interface PowerSupply extends Part {
   readonly outputWatts?: number;
   readonly capacityWatts?: number;
   readonly inputVolts?: number;
+  /** The number of supplies that the BMC says its chassis needs. */
+  readonly neededCount?: number;
 }
 
 /** A predicted failure doesn't count, and neither does an unknown state. */

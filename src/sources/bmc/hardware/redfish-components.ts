@@ -161,10 +161,13 @@ export const redundancyComponents = ({ chassis, power, subsystems, thermal }: Ch
  * False for a group that is disabled, not redundant, or has only one unit. The BMC of a server with one power supply
  * may report a warning for such a group.
  */
-const providesRedundancy = (group: Resource): boolean =>
+export const providesRedundancy = (group: Resource): boolean =>
   textOf(objectIn(group, 'Status'), 'State') !== 'Disabled' &&
   textOf(group, 'Mode', 'RedundancyType') !== 'NotRedundant' &&
-  [...objectsIn(group, 'RedundancySet'), ...objectsIn(group, 'RedundancyGroup')].length !== 1;
+  countMembers(group) !== 1;
+
+export const countMembers = (group: Resource): number =>
+  objectsIn(group, 'RedundancySet').length + objectsIn(group, 'RedundancyGroup').length;
 
 /** Converts a resource to a component. Returns an empty list if it has no health and no other property to expose. */
 export function toComponents(

@@ -24,6 +24,7 @@ import {
   type PowerSupply,
   type ServerPower,
 } from './hardware.ts';
+import { countMembers, providesRedundancy } from './redfish-components.ts';
 
 /** Power of the whole server. Minimum, maximum, limit and energy are omitted unless exactly one chassis has them. */
 export function toServerPower({ chassis }: RedfishTree): ServerPower {
@@ -115,9 +116,27 @@ export function toPowerSupplies({ chassis }: RedfishTree): PowerSupply[] {
       });
     });
     // Uses the newer schema (PowerSubsystem) unless the older one (Power) lists more supplies.
-    return omitSharedSerials(newList.length > 0 && newList.length >= oldList.length ? newList : oldList);
+    const list = omitSharedSerials(newList.length > 0 && newList.length >= oldList.length ? newList : oldList);
+    const neededCount = neededCountOf(tree);
+    return neededCount ? list.map(({ serial, supply }) => ({ serial, supply: { ...supply, neededCount } })) : list;
   });
   return omitImplausibleAbsence(mergeBySerial(supplies));
+}
+
+/**
+ * The highest minimum of a redundancy group, or 0. A minimum that leaves no spare is ignored: HPE says that it needs
+ * two of two supplies, and means that it needs both to be redundant.
+ */
+function neededCountOf({ power, subsystems }: ChassisTree): number {
+  const groups = [
+    ...objectsIn(power, 'Redundancy'),
+    ...subsystems.flatMap((subsystem) => objectsIn(subsystem, 'PowerSupplyRedundancy')),
+  ];
+  const minimums = groups.filter(providesRedundancy).map((group) => {
+    const minimum = numberOf(group, 'MinNumNeeded') ?? numberOf(group, 'MinNeededInGroup') ?? 0;
+    return Number.isInteger(minimum) && minimum < countMembers(group) ? minimum : 0;
+  });
+  return minimums.reduce((highest, minimum) => Math.max(highest, minimum), 0);
 }
 
 /** A numbered bay without a name gets that of the other bays, so that a supply keeps its name when it is pulled. */

@@ -13,6 +13,7 @@ import {
 } from '../../../protocols/redfish/resource.ts';
 import type { ChassisTree } from '../../../protocols/redfish/walk.ts';
 import { type HealthState, isInletName, type Quantity, type SensorReport, type ThresholdLabel } from './hardware.ts';
+import { type ListedSensor, withFanFaults } from './redfish-fans.ts';
 
 const stateByHealth: Readonly<Record<string, HealthState>> = { ok: 'ok', warning: 'noncritical', critical: 'critical' };
 
@@ -77,7 +78,7 @@ export function toSensorReports(
 ): { readonly sensors: readonly SensorReport[]; readonly hasSeveralChassis: boolean } {
   const byChassis = trees.map((tree) => ({
     id: textOf(tree.chassis, 'Id') ?? '',
-    sensors: selectMoreComplete(sensorsOfOlderModel(tree), sensorsOfNewerModel(tree)),
+    sensors: sensorsOfChassis(tree).map(({ entry, ...report }) => report),
   }));
   const hasSeveralChassis = hadSeveralChassis || byChassis.filter(({ sensors }) => sensors.length > 0).length > 1;
   const all = byChassis.flatMap(({ id, sensors }) =>
@@ -86,17 +87,24 @@ export function toSensorReports(
   return { sensors: all, hasSeveralChassis };
 }
 
+function sensorsOfChassis(tree: ChassisTree): readonly ListedSensor[] {
+  const older = sensorsOfOlderModel(tree);
+  const sensors = tree.sensors.map(toSensorReport);
+  const fans = tree.fans.map(toFanReport);
+  const hasSpeeds = sensors.some(({ kind }) => kind === 'fan');
+  const selected = selectMoreComplete(older, hasSpeeds ? sensors : [...sensors, ...fans]);
+  const usesOlderHealth = older.some((fan) => fan.kind === 'fan' && fan.health && selected.includes(fan));
+  return usesOlderHealth ? selected : withFanFaults(selected, [...sensors, ...fans]);
+}
+
 /** Selects the more complete model for each kind of sensor. Merging would list sensors twice, under two names. */
-function selectMoreComplete(allOlder: readonly SensorReport[], allNewer: readonly SensorReport[]): SensorReport[] {
+function selectMoreComplete(allOlder: readonly ListedSensor[], allNewer: readonly ListedSensor[]): ListedSensor[] {
   const kinds = new Set([...allOlder, ...allNewer].map(({ kind }) => kind));
   return [...kinds].flatMap((kind) => {
     const older = allOlder.filter((sensor) => sensor.kind === kind);
     const newer = allNewer.filter((sensor) => sensor.kind === kind);
     if (newer.length > older.length) return newer;
-    if (newer.length === older.length && countKnownFields(newer) > countKnownFields(older)) return newer;
-    // If the older model has no health for any fan, the faulty fans of the newer model are added.
-    const lacksHealth = kind === 'fan' && older.every(({ health }) => health === undefined);
-    return lacksHealth ? [...older, ...newer.filter(isFaulty)] : older;
+    return newer.length === older.length && countKnownFields(newer) > countKnownFields(older) ? newer : older;
   });
 }
 
@@ -104,9 +112,7 @@ const countKnownFields = (reports: readonly SensorReport[]): number =>
   reports.filter(({ health }) => health !== undefined).length +
   reports.filter(({ value }) => value !== undefined).length;
 
-const isFaulty = ({ health }: SensorReport): boolean => health === 'noncritical' || health === 'critical';
-
-function sensorsOfOlderModel({ power, thermal }: ChassisTree): SensorReport[] {
+function sensorsOfOlderModel({ power, thermal }: ChassisTree): ListedSensor[] {
   return [
     ...objectsIn(thermal, 'Temperatures').map((entry, index) => {
       const reading = numberOf(entry, 'ReadingCelsius') ?? numberOf(entry, 'CurrentReading');
@@ -123,15 +129,9 @@ function sensorsOfOlderModel({ power, thermal }: ChassisTree): SensorReport[] {
   ];
 }
 
-function sensorsOfNewerModel({ fans, sensors }: ChassisTree): SensorReport[] {
-  const sensorReports = sensors.map((sensor, index) => {
-    const type = typeOf(sensor);
-    return toReport(sensor, type ?? unknownType, type && numberOf(sensor, 'Reading'), `s${index}`);
-  });
-  const fanReports = fans.map(toFanReport);
-  // If Sensors has the fan speeds, only faulty fans are added, because a speed sensor may not report the fault.
-  const hasSpeeds = sensorReports.some(({ kind }) => kind === 'fan');
-  return [...sensorReports, ...(hasSpeeds ? fanReports.filter(isFaulty) : fanReports)];
+function toSensorReport(sensor: Resource, index: number): ListedSensor {
+  const type = typeOf(sensor);
+  return toReport(sensor, type ?? unknownType, type && numberOf(sensor, 'Reading'), `s${index}`);
 }
 
 /** Some Sensor resources have no ReadingType, only units (UCUM). */
@@ -142,7 +142,7 @@ function typeOf(sensor: Resource): SensorType | undefined {
   return (readingTypes as Readonly<Record<string, SensorType>>)[type];
 }
 
-function toFanReport(fan: Resource, index: number): SensorReport {
+function toFanReport(fan: Resource, index: number): ListedSensor {
   const speed = objectIn(fan, 'SpeedPercent');
   const rpm = numberOf(speed, 'SpeedRPM');
   return rpm === undefined
@@ -176,12 +176,13 @@ function toReport(
   { factor = 1, kind, quantity, unit }: SensorType,
   reading: number | undefined,
   fallbackNumber: string,
-): SensorReport {
+): ListedSensor {
   const thresholds = isAbsent(entry) ? {} : thresholdsOf(entry, quantity, factor);
   const reportedHealth = lookUp(stateByHealth, (kind === 'fan' ? unitHealthOf(entry) : healthOf(entry)) ?? '');
   const health = isFalseWarning(kind, reportedHealth, reading, thresholds) ? 'ok' : reportedHealth;
   const number = numberOf(entry, 'SensorNumber') ?? numberOf(entry, 'Number');
   return {
+    entry,
     name: textOf(entry, 'Name', 'FanName') ?? 'unnamed',
     number: number === undefined ? (textOf(entry, 'MemberId', 'MemberID', 'Id') ?? fallbackNumber) : String(number),
     kind,

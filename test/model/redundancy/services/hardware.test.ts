@@ -42,6 +42,25 @@ test.each<[what: string, facts: object, rows: object]>([
   expect(ledgerOf(bmc({ powerSupplies, ...facts }))).toEqual(rows);
 });
 
+const alive = { ...working, neededCount: 2 };
+const [dead, emptyBay] = [
+  { ...alive, hasFailed: true },
+  { isPresent: false, neededCount: 2 },
+];
+
+test.each([
+  ['four work', [alive, alive, alive, alive], [4, 4, 2, 2]],
+  ['two of four have failed', [alive, alive, dead, dead], [2, 4, 2, 0]],
+  ['two bays were always empty', [alive, alive, emptyBay, emptyBay], [2, 2, 1, 1]],
+])('a BMC needs two power supplies, and %s', (_name, list, line) => {
+  expect(ledgerOf(supplies(...list))).toEqual({ 'psu abydos': line });
+});
+
+test('a server that runs with fewer supplies than its BMC needs has no outage', () => {
+  const powerSupplies = [alive, dead, dead, dead].map((supply, i) => ({ name: `PS${i}`, id: `${i}`, ...supply }));
+  expect(watch()(bmc({ powerSupplies, powerOn: true }), 5).state).toBe('degraded');
+});
+
 test('a server runs although all of its power supplies are reported as disabled', () => {
   expect(ledgerOf(supplies({ isPresent: true, isOff: true }))).toEqual({});
 });

@@ -141,3 +141,50 @@ const bmcweb: Tree = {
 };
 
 export const newerTrees: Readonly<Record<string, Tree>> = { ilo5, idrac9, cimc, bmcweb };
+
+type DescribeFan = (fan: number) => { readonly id: string; readonly fan: object; readonly sensor: object };
+
+const [FANS, SENSORS] = [`${V}/Chassis/1/ThermalSubsystem/Fans`, `${V}/Chassis/1/Sensors`];
+
+/** A chassis without Thermal, whose five fans are each in two collections. */
+function withFanPairs(describe: DescribeFan) {
+  const pairs = [1, 2, 3, 4, 5].map((number) => ({ fanId: `Fan.${number}`, ...describe(number) }));
+  const speed = { ReadingType: 'Rotational', Reading: 7200, Status: ok };
+  const tree: Tree = {
+    ...root,
+    ...all(`${V}/Managers`, {}),
+    ...all(`${V}/Systems`, {}),
+    ...all(`${V}/Chassis`, {
+      1: { Sensors: link(SENSORS), ThermalSubsystem: link(`${V}/Chassis/1/ThermalSubsystem`) },
+    }),
+    [`${V}/Chassis/1/ThermalSubsystem`]: { Fans: link(FANS) },
+    ...all(FANS, Object.fromEntries(pairs.map(({ fan, fanId }) => [fanId, { Status: ok, ...fan }]))),
+    ...all(SENSORS, Object.fromEntries(pairs.map(({ id, sensor }) => [id, { ...speed, ...sensor }]))),
+  };
+  return { tree, pairs: pairs.map(({ fanId, id }) => ({ fan: `${FANS}/${fanId}`, sensor: `${SENSORS}/${id}` })) };
+}
+
+const names = (number: number) => ({ fan: { Name: `Module ${number}` }, sensor: { Name: `Tach ${number}` } });
+
+/** By what connects a fan with its sensor. */
+export const fanPairTrees = {
+  id: withFanPairs((n) => ({ id: `Fan.${n}`, ...names(n) })),
+  name: withFanPairs((n) => ({ id: `s${n}`, fan: { Name: `Fan ${n}` }, sensor: { Name: `Fan ${n}` } })),
+  label: withFanPairs((n) => ({
+    id: `s${n}`,
+    sensor: names(n).sensor,
+    fan: { ...names(n).fan, Location: { PartLocation: { ServiceLabel: `Tach ${n}` } } },
+  })),
+  DataSourceUri: withFanPairs((n) => ({
+    id: `s${n}`,
+    sensor: names(n).sensor,
+    fan: { ...names(n).fan, SpeedPercent: { DataSourceUri: `${SENSORS}/s${n}` } },
+  })),
+  RelatedItem: withFanPairs((n) => ({
+    id: `s${n}`,
+    fan: names(n).fan,
+    sensor: { ...names(n).sensor, RelatedItem: [link(`${FANS}/Fan.${n}`)] },
+  })),
+};
+
+export const unconnectedFans = withFanPairs((n) => ({ id: `s${n}`, ...names(n) }));

@@ -146,3 +146,17 @@ test('two power supplies of one list are separate, even if the BMC returns the s
     ['1.1', true],
   ]);
 });
+
+test.each([
+  ['two of four', 4, { Mode: 'N+m', MinNumNeeded: 2 }, 2],
+  ['two of four, in the newer schema', 4, { RedundancyType: 'NPlusM', MinNeededInGroup: 2 }, 2],
+  ['two of two, to be redundant', 2, { Mode: 'Failover', MinNumNeeded: 2 }, undefined],
+  ['two of four, in a disabled group', 4, { MinNumNeeded: 2, Status: { State: 'Disabled' } }, undefined],
+])('a BMC says that it needs %s', async (_what, members, group, neededCount) => {
+  const PowerSupplies = [0, 1, 2, 3].map((id) => ({ MemberId: String(id), Name: `PSU${id + 1}`, Status: ok }));
+  const RedundancySet = PowerSupplies.slice(0, members).map(({ MemberId }) =>
+    link(`${power}#/PowerSupplies/${MemberId}`),
+  );
+  const { bmc } = await start({ [power]: { PowerSupplies, Redundancy: [{ ...group, RedundancySet }] } });
+  expect((await bmc.powerSupplies(deadline())).map((supply) => supply.neededCount)).toEqual(Array(4).fill(neededCount));
+});
