@@ -1,4 +1,5 @@
 import { viewCluster } from '../../model/cluster-view.ts';
+import { lacksPowerState } from '../../model/inventories/bmc-things.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
@@ -57,12 +58,15 @@ const memberOffline = defineFault({
 const bmcPoweredOff = defineFault({
   name: 'BmcPoweredOff',
   action: 'Read the event log, and power on NAME',
+  inputs: ['bmc-power'],
   check: {
     part: 'hardware',
     needs: needsBmc('chassis'),
     find: allOf(
       findMemberFaults,
-      forEachServer(({ bmc: { member = '', powerOn }, owner, target }, { facts }) => {
+      forEachServer(({ bmc, owner, target }, { facts, hasSeen }) => {
+        if (lacksPowerState(bmc, target, hasSeen)) return [];
+        const { member = '', powerOn } = bmc;
         const fields = { thing: thingOf('server', owner), name: owner };
         if (powerOn === undefined)
           return [

@@ -1,5 +1,4 @@
-import { REPORTING_SUPPLY } from '../../model/inventories/bmc-things.ts';
-import { STACK_MEMBER } from '../../model/inventories/switch-things.ts';
+import { reportingKinds, STACK_MEMBER } from '../../model/inventories/switch-things.ts';
 import { thingOf } from '../../model/things.ts';
 import { switchComponentThing } from '../../model/things-of-facts.ts';
 import { type SwitchComponentFacts, switchFacts } from '../../sources/switch/facts.ts';
@@ -29,12 +28,10 @@ const findUnhealthyComponents = (kind: SwitchComponentFacts['kind']): Find =>
   forEachTarget(switchFacts, ({ components = [] }, { hasSeen, samples, target }) =>
     components
       .filter((component) => component.kind === kind)
-      // A supply that never had a state is only not verified.
+      // A part that never had a state is only not verified.
       .filter(
         ({ health, name }) =>
-          kind !== 'supply' ||
-          health !== 'unknown' ||
-          hasSeen({ source: 'switch', target, kind: REPORTING_SUPPLY, name }),
+          health !== 'unknown' || hasSeen({ source: 'switch', target, kind: reportingKinds[kind], name }),
       )
       .flatMap((component) =>
         describeHealth(component, target).map((fault) => ({
@@ -96,6 +93,7 @@ function describeHealth(
 const switchFanFailed = defineFault({
   name: 'SwitchFanFailed',
   action: 'Replace the fan(s) NAME',
+  inputs: ['switch-fans'],
   metrics: ['ciscoEnvMonFanState', 'switch_part_healthy'],
   check: {
     part: 'network',
@@ -120,6 +118,7 @@ const switchFanFailed = defineFault({
 const switchTooWarm = defineFault({
   name: 'SwitchTooWarm',
   action: 'Check the cooling of the switch',
+  inputs: ['switch-temperatures'],
   metrics: ['ciscoEnvMonTemperatureState', 'switch_part_healthy'],
   check: {
     part: 'network',

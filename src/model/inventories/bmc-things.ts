@@ -48,6 +48,23 @@ export const bmcThings = createLister(bmcFacts, (facts, view) => {
   ];
 });
 
+const REPORTING_POWER = 'reporting_power_state';
+
+/** Records which BMCs ever had a power state. */
+export const bmcPowerThings = createLister(bmcFacts, ({ powerOn }) => [
+  powerOn === undefined ? undefined : { kind: REPORTING_POWER, things: [{ name: 'power' }], unread: 'others' },
+]);
+
+/** Whether the chassis was read without a power state that rackwatch understands, and has never had one. */
+export const lacksPowerState = (
+  { chassisFaults, powerOn }: Partial<BmcFacts>,
+  target: string,
+  hasSeen: HasSeen,
+): boolean =>
+  powerOn === undefined &&
+  chassisFaults !== undefined &&
+  !hasSeen({ source: 'bmc', target, kind: REPORTING_POWER, name: 'power' });
+
 function listComponents(
   kind: ComponentKind,
   { components = [], member, unreadComponents = [] }: Partial<BmcFacts>,

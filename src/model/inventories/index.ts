@@ -6,7 +6,7 @@ import { membersByName } from '../members/index-of-members.ts';
 import { networkNames, networksByName, networkTitle } from '../network/index-of-networks.ts';
 import { listHeldTargets } from '../network/listeners.ts';
 import { listAddresses } from './address-things.ts';
-import { bmcThings } from './bmc-things.ts';
+import { bmcPowerThings, bmcThings } from './bmc-things.ts';
 import { cephThings } from './ceph-things.ts';
 import { hostDriveThings } from './drive-things.ts';
 import { frrThings } from './frr-things.ts';
@@ -68,6 +68,7 @@ export const listers: readonly Lister[] = [
   ovnThings,
   frrThings,
   bmcThings,
+  bmcPowerThings,
   switchThings,
   nsdThings,
   probeThings,

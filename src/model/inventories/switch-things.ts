@@ -6,11 +6,18 @@ import { createLister, type Inventory } from './things.ts';
 /** Maps the hardware kinds of the switch source to `ListedName.kind`. */
 export const thingKinds = { supply: 'power_supply', fan: 'fan' } as const;
 
+/** Inventory kinds that record which parts of a switch ever had a state. */
+export const reportingKinds = {
+  supply: REPORTING_SUPPLY,
+  fan: 'reporting_fan',
+  temperature: 'reporting_temperature',
+} as const;
+
 export const STACK_MEMBER = 'stack_member';
 
 /** Installed power supplies and fans, and the switches of a stack. An empty slot is only reported if it was occupied before. */
 export const switchThings = createLister(switchFacts, ({ components, stackMembers }) => {
-  const installed = (kind: 'supply' | 'fan') =>
+  const installed = (kind: string) =>
     (components ?? []).filter((component) => component.kind === kind && component.health !== 'absent');
   const inventoryOf = (kind: 'supply' | 'fan') => ({
     kind: thingKinds[kind],
@@ -19,11 +26,17 @@ export const switchThings = createLister(switchFacts, ({ components, stackMember
       ...(unit && { of: { kind: STACK_MEMBER, name: unit } }),
     })),
   });
-  const reporting = installed('supply').flatMap(({ health, name }) => (health === 'unknown' ? [] : { name }));
+  const reporting = Object.entries(reportingKinds).map(
+    ([partKind, kind]): Inventory => ({
+      kind,
+      things: installed(partKind).flatMap(({ health, name }) => (health === 'unknown' ? [] : { name })),
+      unread: 'others',
+    }),
+  );
   return [
     components && inventoryOf('supply'),
     components && inventoryOf('fan'),
-    components && { kind: REPORTING_SUPPLY, things: reporting, unread: 'others' },
+    ...(components ? reporting : []),
     stackMembers && listStack(stackMembers, listWorkingUnits({ components: components ?? [], stackMembers })),
   ];
 });
@@ -50,6 +63,9 @@ function listStack(members: SwitchFacts['stackMembers'], working: readonly strin
     // A single switch is not a stack, and its unit number may change.
     things: working.length > 1 ? working.map((name) => ({ name })) : [],
     unread: working,
-    configured: members.flatMap(({ state, unit }) => (['ready', 'provisioned'].includes(state) ? [] : { name: unit })),
+    // A switch in an unknown state is only missing if it has worked before.
+    configured: members.flatMap(({ state, unit }) =>
+      ['ready', 'provisioned', 'unknown'].includes(state) ? [] : { name: unit },
+    ),
   };
 }

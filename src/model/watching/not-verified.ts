@@ -15,7 +15,7 @@ import {
   routingNotVerified,
   targetsNotVerified,
 } from './not-verified/sources.ts';
-import { suppliesNotVerified } from './not-verified/supplies.ts';
+import { partsNotVerified, powerNotVerified } from './not-verified/stateless-parts.ts';
 
 const listers: readonly ((facts: FactsView, hasSeen: HasSeen) => readonly NotVerified[])[] = [
   hostsNotVerified,
@@ -24,7 +24,8 @@ const listers: readonly ((facts: FactsView, hasSeen: HasSeen) => readonly NotVer
   networksNotVerified,
   ovnNotVerified,
   routingNotVerified,
-  suppliesNotVerified,
+  partsNotVerified,
+  powerNotVerified,
   sensorsNotVerified,
   routersNotVerified,
   targetsNotVerified,

@@ -11,7 +11,7 @@ export interface SnmpUser {
   readonly authentication: 'sha' | 'sha224' | 'sha256' | 'sha384' | 'sha512' | 'md5';
   readonly authenticationKey: () => string;
   /** Without privacy, requests are authenticated but not encrypted. */
-  readonly privacy?: 'aes' | 'aes256b' | 'aes256r' | 'des' | undefined;
+  readonly privacy?: 'aes' | 'aes256b' | 'aes256r' | undefined;
   readonly privacyKey?: (() => string) | undefined;
   readonly context?: string | undefined;
 }

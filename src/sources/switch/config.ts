@@ -22,6 +22,8 @@ const patternSchema = () =>
     }
   });
 
+const desRefusal = "DES is insecure, and Node can't use it: switch the SNMP user to AES, and set `aes`";
+
 const targetSchema = z
   .strictObject({
     name: z.string().min(1).describe('Value of the label `switch`.'),
@@ -35,7 +37,7 @@ const targetSchema = z
     password_file: secretFile().optional().describe('File with the authentication password, at least 8 characters.'),
     password: secretEnv().optional().describe('Alternative to the file: `{ env: NAME }`.'),
     privacy: z
-      .enum(['aes', 'aes256r', 'aes256b', 'des', 'none'])
+      .enum(['aes', 'aes256r', 'aes256b', 'none'], { error: ({ input }) => (input === 'des' ? desRefusal : undefined) })
       .default('aes')
       .describe('Privacy protocol. `aes256r` is the Cisco variant of AES-256; `none` disables encryption.'),
     privacy_password_file: secretFile()

@@ -2,7 +2,7 @@ import { codeOf } from '../../engine/errors.ts';
 import type { Collector } from '../../engine/source.ts';
 import { Memo } from '../../protocols/memo.ts';
 import type { Rows, SnmpClient } from '../../protocols/snmp/client.ts';
-import { compareOids, toNumber, toText } from '../../protocols/snmp/value.ts';
+import { toNumber, toText } from '../../protocols/snmp/value.ts';
 import type { SwitchFacts } from './facts.ts';
 import { uniqueNames } from './labels.ts';
 import { entityColumns, entLastChangeTime, interfaceColumns } from './mib.ts';
@@ -37,6 +37,8 @@ export class SwitchDevice {
   /** Whether the SNMPv2c community is sent unencrypted over the network. */
   readonly hasCleartextLogin: boolean;
   readonly #memo = new Memo();
+  /** Indexes of the ports that have had an `ifOperStatus`. */
+  readonly #portsWithState = new Set<string>();
   #inventoryChangedAt: number | undefined;
   #errorCounts: ReadonlyMap<string, number> = new Map();
 
@@ -50,14 +52,29 @@ export class SwitchDevice {
   interfaces(signal: AbortSignal): Promise<Interfaces> {
     return this.#memo.perCycle(signal, 'interfaces', async () => {
       const rows = await this.snmp.walk(interfaceColumns, signal);
-      const candidates = findMissingRows(rows);
-      const oids = candidates.map(({ oid }) => oid);
-      const values = await this.snmp.get(oids, signal);
-      const nonexistentRows = candidates.filter((_, position) => values[position] === undefined);
-      return describeInterfaces(rows, (index, table) =>
-        nonexistentRows.some((row) => row.index === index && row.table === table),
-      );
+      return { ...describeInterfaces(rows), missingRowCounts: await this.#countMissingRows(rows, signal) };
     });
+  }
+
+  /**
+   * An agent that fails during a walk truncates a column without an error. Other agents have no values for their last
+   * ports, such as management ports (RFC 2863 §3.1.1). A GET tells the two apart. A port that has lost its state
+   * always counts.
+   */
+  async #countMissingRows(rows: Rows<Column>, signal: AbortSignal): Promise<ReadonlyMap<Column, number>> {
+    for (const [index, row] of rows) if (row.ifOperStatus !== undefined) this.#portsWithState.add(index);
+    for (const index of this.#portsWithState) if (!rows.has(index)) this.#portsWithState.delete(index);
+    const counts = new Map<Column, number>();
+    for (const column of portColumns) {
+      const missing = listPortsAfterEnd(rows, column);
+      const oids = [...new Set([...missing.slice(0, 1), ...missing.slice(-1)])].map(
+        (index) => `${interfaceColumns[column]}.${index}`,
+      );
+      const exists = (await this.snmp.get(oids, signal)).some((value) => value !== undefined);
+      const hadState = column === 'ifOperStatus' && missing.some((index) => this.#portsWithState.has(index));
+      counts.set(column, exists || hadState ? missing.length : 0);
+    }
+    return counts;
   }
 
   /** Returns the number of damaged frames that each port has received since the last call. */
@@ -101,10 +118,7 @@ export class SwitchDevice {
 
 export type SwitchCollector<Config = unknown> = Collector<SwitchDevice, SwitchFacts, Config>;
 
-type Table = keyof typeof columnsByTable;
-type IsAbsent = (index: string, table: Table) => boolean;
-
-function describeInterfaces(rows: Rows<Column>, isAbsent: IsAbsent): Interfaces {
+function describeInterfaces(rows: Rows<Column>): Omit<Interfaces, 'missingRowCounts'> {
   const names = uniqueNames([...rows].map(([index, row]) => [index, toText(row.ifName) || toText(row.ifDescr)]));
   const all = [...rows].map(([index, row]): Interface => {
     const numbers = Object.fromEntries(
@@ -116,53 +130,25 @@ function describeInterfaces(rows: Rows<Column>, isAbsent: IsAbsent): Interfaces 
     const ifName = names.get(index) ?? '';
     return { index, ifName, ifAlias: toText(row.ifAlias), ifType: toNumber(row.ifType), numericColumns: numbers };
   });
-  return {
-    all,
-    byIndex: new Map(all.map((port) => [port.index, port])),
-    missingRowCounts: countMissing(rows, isAbsent),
-  };
+  return { all, byIndex: new Map(all.map((port) => [port.index, port])) };
 }
 
-/** Every port has these columns, so they must all have the same number of rows. */
-const columnsByTable = {
-  ifTable: ['ifAdminStatus', 'ifOperStatus', 'ifInDiscards', 'ifInErrors', 'ifOutDiscards', 'ifOutErrors'],
-  ifXTable: ['ifName', 'ifHCInOctets', 'ifHCOutOctets', 'ifHighSpeed', 'ifAlias'],
-} as const;
+/** The columns of ifTable and ifXTable that every port should have. */
+const portColumns = [
+  ...(['ifAdminStatus', 'ifOperStatus', 'ifInDiscards', 'ifInErrors', 'ifOutDiscards', 'ifOutErrors'] as const),
+  ...(['ifName', 'ifHCInOctets', 'ifHCOutOctets', 'ifHighSpeed', 'ifAlias'] as const),
+];
 const ETHERNET = 6;
 
-const portsOf = (rows: Rows<Column>) =>
-  [...rows].filter(([, { ifType }]) => ifType === undefined || ifType === ETHERNET);
-
-/**
- * Finds ports without a row in ifTable or ifXTable, and returns the OID of each port's name in that table. A GET of
- * this OID shows whether the row does not exist or the walk was truncated. Management ports can lack a row (RFC 2863
- * §3.1.1), and some agents number the two tables differently.
- */
-const findMissingRows = (rows: Rows<Column>) =>
-  portsOf(rows).flatMap(([index, row]) => {
-    const isMissing = (table: Table) => columnsByTable[table].every((column) => row[column] === undefined);
-    return [
-      ...(isMissing('ifXTable') ? [{ index, table: 'ifXTable', oid: `${interfaceColumns.ifName}.${index}` }] : []),
-      ...(isMissing('ifTable') ? [{ index, table: 'ifTable', oid: `${interfaceColumns.ifDescr}.${index}` }] : []),
-    ];
-  });
-
-/**
- * Counts the ports that are missing at the end of each column. An agent that fails during a walk truncates the table
- * without an error. Ignores empty (unsupported) columns, and non-Ethernet interfaces, which can lack counters.
- */
-function countMissing(rows: Rows<Column>, isAbsent: IsAbsent): ReadonlyMap<Column, number> {
-  const ports = portsOf(rows).map(([index]) => index);
-  const countAfterLast = (column: Column, expected: readonly string[]): readonly [Column, number] => {
-    const lastIndex = [...rows].findLast(([, row]) => row[column] !== undefined)?.[0];
-    return [column, lastIndex === undefined ? 0 : expected.filter((index) => compareOids(index, lastIndex) > 0).length];
-  };
-  return new Map(
-    (['ifTable', 'ifXTable'] as const).flatMap((table) => {
-      const expected = ports.filter((index) => !isAbsent(index, table));
-      return columnsByTable[table].map((column) => countAfterLast(column, expected));
-    }),
-  );
+/** Ignores empty (unsupported) columns, and non-Ethernet interfaces, which can lack counters. */
+function listPortsAfterEnd(rows: Rows<Column>, column: Column): readonly string[] {
+  const entries = [...rows];
+  const last = entries.findLastIndex(([, row]) => row[column] !== undefined);
+  if (last < 0) return [];
+  return entries
+    .slice(last + 1)
+    .filter(([, { ifType }]) => ifType === undefined || ifType === ETHERNET)
+    .map(([index]) => index);
 }
 
 /** Some agents return an error for a table that they do not implement, or that the SNMP user may not read. */

@@ -17,7 +17,7 @@ export interface SwitchFacts {
 export interface StackMemberFacts {
   /** Number of the switch in its stack. */
   readonly unit: string;
-  /** `ready`, `provisioned` (only in the configuration), or another state in words. */
+  /** `ready`, `provisioned` (only in the configuration), `unknown`, or another state in words. */
   readonly state: string;
   /** Whether one of its StackPower cables works. */
   readonly sharesPower: boolean;

@@ -7,6 +7,7 @@ import type { LogFault } from '../../../src/sources/bmc/hardware/recent-log.ts';
 import { States } from '../../../src/verdict/incidents/states/states.ts';
 import { computeVerdict } from '../../../src/verdict/incidents/verdict.ts';
 import { alerts } from '../../alerts/shipped.ts';
+import { watch } from '../../verdict/assessing.ts';
 import { findingsOf, inputOf, targetsOf, verdictOf } from '../judging.ts';
 
 /** Every state that a discrete sensor can report. */
@@ -56,6 +57,14 @@ test.each([
   const verdict = verdictOf(observed, { hasSeen: ({ kind, name }) => seen.includes(kind) && name === 'PS2 (1)' });
   expect(verdict).toMatchObject({ state, notVerified: [{ subject: 'power supplies of a (PS2)' }] });
   expect(new States(inputOf(observed), []).of(thingOf('supply', 'a', '1'))).toBe('unknown');
+});
+
+test('a power state is only unknown if the BMC has had one', () => {
+  const bmc = (facts: object) => ({ bmc: [{ target: 'a', facts: { member: 'a', chassisFaults: [], ...facts } }] });
+  const read = watch();
+  expect(read(bmc({}), 3)).toMatchObject({ state: 'ok', notVerified: [{ subject: 'the power state of a' }] });
+  read(bmc({ powerOn: true }));
+  expect(read(bmc({}), 3).sentence).toContain('whether a has power is unknown');
 });
 
 const logged = (fault: LogFault | undefined, logsSensorFaults = true) => ({

@@ -152,6 +152,8 @@ test('switches: installed power supplies and fans, and none while they are unrea
   expect(namesByKind(listed(switchThings, 'switch', { components }))).toEqual({
     power_supply: ['PS1 @'],
     reporting_power_supply: ['PS1 @'],
+    reporting_fan: ['Fan1 @'],
+    reporting_temperature: [],
     fan: ['Fan1 @'],
   });
   expect(listed(switchThings, 'switch', {})).toEqual([]);

@@ -118,8 +118,8 @@ const devices: Readonly<Record<string, Device>> = {
     vendor: '9',
     tables: [
       table(`${enterprises}.9.6.1.101.53.15.1`, {
-        1: { 2: 1, 3: 6, 4: 1, 5: 5, 10: 71, 12: 69, 13: 75 },
-        2: { 2: 1, 3: 5, 4: 6, 5: 5, 10: 50, 12: 69, 13: 75 },
+        1: { 2: 1, 3: 6, 4: 1, 5: 5, 10: 71, 11: 1, 12: 69, 13: 75 },
+        2: { 2: 1, 3: 5, 4: 6, 5: 5, 10: 50, 11: 1, 12: 69, 13: 75 },
       }),
     ],
     components: [
@@ -348,7 +348,7 @@ const devices: Readonly<Record<string, Device>> = {
       }),
       table(`${enterprises}.6486.801.1.1.1.1.1.1.1`, { 1: { 2: 1 }, 1001: { 2: 1 }, 1002: { 2: 7 } }),
       table(`${enterprises}.6486.801.1.1.1.3.1.1.11.1`, { '1.1': { 2: 2 }, '1.2': { 2: 1 }, '1.3': { 2: 0 } }),
-      table(`${enterprises}.6486.801.1.1.1.3.1.1.3.1`, { 1: { 4: 62, 6: 4, 7: 60 } }),
+      table(`${enterprises}.6486.801.1.1.1.3.1.1.3.1`, { 1: { 4: 4, 5: 60, 6: 96 } }),
     ],
     components: [
       ...['temperature 1 warning', 'fan 1.1 ok', 'fan 1.2 failed', 'fan 1.3 absent'],
@@ -437,6 +437,18 @@ test('a switch that reports nothing has no components', async () => {
 
 test('the state of a power supply is unknown if no MIB has it', async () => {
   expect(await componentsOf(table(entity, { 10: { 5: supply, 7: 'PSU 1' } }))).toEqual(['supply PSU 1 unknown']);
+});
+
+test('the older unit table of an SG300, whose column 11 is the uptime, is not read', async () => {
+  const uptime = { encoded: encodeNumber(tags.timeTicks, 360_000) };
+  const unit = { 2: 1, 3: 5, 4: 1, 9: 0, 10: 2, 11: uptime, 12: 2, 13: 1, 14: 2 };
+  const fans = table(`${enterprises}.9.6.1.101.83.1.1.1`, { 1: { 2: 'fan1', 3: 1 } });
+  expect(await componentsOf(table(`${enterprises}.9.6.1.101.53.15.1`, { 1: unit }), fans)).toEqual(['fan fan1 ok']);
+});
+
+test('an OmniSwitch with AOS 6 has its temperature range in another column', async () => {
+  const chassis = table(`${enterprises}.6486.800.1.1.1.3.1.1.3.1`, { 1: { 4: 62, 6: 4, 7: 60 } });
+  expect(await componentsOf(chassis)).toEqual(['temperature 1 warning']);
 });
 
 test('tables without access do not affect others', async () => {

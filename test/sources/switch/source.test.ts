@@ -105,9 +105,12 @@ describe('an interface table', () => {
       ...(index <= 2 ? [leaf(`${ifHCInOctets}.${index}`, encodeNumber(tags.counter64, 7))] : []),
       ...(index <= 4 ? [leaf(`${ifOperStatus}.${index}`, number(1))] : []),
     ]);
-    const agent = await startAgent(rows);
-    const { missingRowCounts } = await new SwitchDevice('sw01', agent.client).interfaces(generousTimeout());
-    await agent.close();
+    const lost = [3, 4].map((index) => leaf(`${ifHCInOctets}.${index}`, encodeNumber(tags.counter64, 7)));
+    // Only the walk loses the values.
+    const [short, whole] = [await startAgent(rows), await startAgent([...rows, ...lost])];
+    const snmp = { walk: short.client.walk.bind(short.client), get: whole.client.get.bind(whole.client) };
+    const { missingRowCounts } = await new SwitchDevice('sw01', snmp as never).interfaces(generousTimeout());
+    await Promise.all([short.close(), whole.close()]);
     expect([...missingRowCounts].filter(([, count]) => count > 0)).toEqual([['ifHCInOctets', 2]]);
   });
 
@@ -193,6 +196,32 @@ test('a port with an unknown state does not count as a port without a link', asy
     ['Gi1', true],
     ['Gi2', false],
   ]);
+});
+
+test('a short column is only truncated if the agent has the missing values, or a port has lost its state', async () => {
+  const { ifAlias, ifName, ifOperStatus } = mib.interfaceColumns;
+  const first = { ifName: 'Gi1', ifAlias: 'wan', ifOperStatus: 1 };
+  let second: object = { ifName: 'Gi2' };
+  let existing = [`${ifName}.2`];
+  const snmp = {
+    walk: async () => new Map(Object.entries({ 1: first, 2: second })),
+    get: async (oids: readonly string[]) => oids.map((oid) => (existing.includes(oid) ? 1 : undefined)),
+  };
+  const device = new SwitchDevice('sw01', snmp as never);
+  const truncated = async () =>
+    [...(await device.interfaces(generousTimeout())).missingRowCounts].filter(([, count]) => count > 0);
+  expect(await truncated()).toEqual([]);
+  existing = [`${ifAlias}.2`, `${ifOperStatus}.2`];
+  second = { ifName: 'Gi2', ifOperStatus: 1 };
+  expect(await truncated()).toEqual([['ifAlias', 1]]);
+  existing = [];
+  second = { ifName: 'Gi2' };
+  expect(await truncated()).toEqual([['ifOperStatus', 1]]);
+});
+
+test('DES is refused with the reason', () => {
+  const target = { name: 'sw01', address: 'h', user: 'u', password: { env: 'P' }, privacy: 'des' };
+  expect(() => open({ targets: [target] })).toThrow(/privacy.*DES is insecure, and Node can't use it/);
 });
 
 test('a changed role is a new configuration, and is exposed as written', () => {

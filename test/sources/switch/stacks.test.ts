@@ -99,12 +99,24 @@ test('a switch that never was ready is reported, unless it is only provisioned',
   expect((await watch([first, catalyst(2, [], 9)])).incidents).toEqual([]);
 });
 
-test('a supply is only unknown if it had a state', async () => {
-  const stateless = [catalyst(1, [UNDEFINED])];
-  expect(await watch(stateless)).toMatchObject({ incidents: [], notVerified: ['power supplies of core (Sw1, PS1)'] });
-  expect((await watch([first], stateless)).incidents).toEqual([
-    'the state of power supply Sw1, PS1 of core is unknown',
+test('a switch in an unknown state is only reported if it was ready before', async () => {
+  const unknown = [first, catalyst(2, [], 99)];
+  expect((await watch(unknown)).incidents).toEqual([]);
+  expect((await watch([first, second], unknown)).incidents).toEqual([
+    'switch 2 of the stack core is not ready (unknown)',
   ]);
+});
+
+test.each([
+  ['power supply', 'power supplies', 5, 3],
+  ['fan', 'fans', 4, 3],
+  ['sensor', 'temperatures', 3, 6],
+])('a %s is only unknown if it had a state', async (noun, plural, tableId, column) => {
+  const part = (state: number) => [table(`${CISCO}.13.1.${tableId}.1`, { 1: { 2: 'A', [column]: state } })];
+  const { incidents, notVerified } = await watch(part(UNDEFINED));
+  expect(incidents).toEqual([]);
+  expect(notVerified).toContain(`${plural} of core (A)`);
+  expect((await watch(part(OK), part(UNDEFINED))).incidents).toEqual([`the state of ${noun} A of core is unknown`]);
 });
 
 test('a stack that the configuration names keeps its one row', async () => {

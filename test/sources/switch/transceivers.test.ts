@@ -214,6 +214,14 @@ const devices: readonly (readonly [device: string, tables: Tables, readings: rea
     ['40GE1/1 received -1.2', '40GE1/2 received -1.5', '40GE1/1 transmitted -1.3', '40GE1/2 transmitted -0.6'],
   ],
   [
+    "Huawei: text in dBm that differs from the module's value, with a dark lane",
+    [
+      table(entity, { 7: { 7: '100GE1' } }),
+      table(`${enterprises}.2011.5.25.31.1.1.3.1`, { 7: { 8: -1710, 9: 1020, 32: '-30.00,-16.90', 33: '10.20' } }),
+    ],
+    ['100GE1/1 received -30', '100GE1/2 received -16.9', '100GE1 transmitted 0.1'],
+  ],
+  [
     'Dell OS9: one column for each laser',
     [
       port(2097156, 'Te 1/1'),

@@ -2,6 +2,7 @@
 export type InputName =
   | 'advertised-prefixes'
   | 'all-instances'
+  | 'bmc-power'
   | 'bmc-supplies'
   | 'bridge-dns'
   | 'drive-list'
@@ -29,7 +30,9 @@ export type InputName =
   | 'raft-members'
   | 'site-probe'
   | 'smart'
+  | 'switch-fans'
   | 'switch-supplies'
+  | 'switch-temperatures'
   | 'transit-role'
   | 'tunnels'
   | 'uplink-carrier'

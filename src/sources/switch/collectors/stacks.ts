@@ -41,7 +41,7 @@ async function describeMembers(
     const [unit, state] = [toNumber(row.number), toNumber(row.cswSwitchState)];
     if (unit === undefined || state === undefined) return [];
     const sharesPower = ports.some(([port, { link }]) => port.startsWith(`${index}.`) && toNumber(link) === LINK_UP);
-    return { unit: String(unit), state: stateNames[state - 1] ?? String(state), sharesPower };
+    return { unit: String(unit), state: stateNames[state - 1] ?? 'unknown', sharesPower };
   });
   return stackMembers.length === rows.size ? { stackMembers } : {};
 }

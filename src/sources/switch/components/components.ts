@@ -147,7 +147,18 @@ const unitComponents = [
   { kind: 'supply', name: 'redundant', column: `${unitEntry}.3` },
   ...[1, 2, 3, 4, 5, 6].map((fan) => ({ kind: 'fan', name: fan, column: `${unitEntry}.${fan + 3}` }) as const),
 ] as const;
-const unitColumns = { ...unitTemperature, ...Object.fromEntries(unitComponents.map(({ column }) => [column, column])) };
+const unitColumns = {
+  sensorStatus: `${unitEntry}.11`,
+  ...unitTemperature,
+  ...Object.fromEntries(unitComponents.map(({ column }) => [column, column])),
+};
+
+/**
+ * The table of the SG300 and SF300 has five fans, so its later columns have other meanings. Its column 11 is the uptime,
+ * and not an EntitySensorStatus. These switches also have CISCOSB-HWENVIROMENT.
+ */
+const hasKnownLayout = (sensorStatus: SnmpValue | undefined): boolean =>
+  [1, 2, 3].includes(toNumber(sensorStatus) ?? 0);
 
 /** RlEnvMonState has two more states than CiscoEnvMonState: notAvailable, and a supply that backs up another one. */
 const unitStates: typeof environmentStates = { ...environmentStates, 7: 'absent', 8: 'ok' };
@@ -155,6 +166,7 @@ const unitStates: typeof environmentStates = { ...environmentStates, 7: 'absent'
 /** Reads the components of Cisco's small business switches (CBS), which have one row with all components per stack unit. */
 async function readStackUnits(device: SwitchDevice, signal: AbortSignal): Promise<readonly Component[]> {
   return [...(await device.walkOncePerCycle<string>(unitColumns, signal))].flatMap(([unit, row]): Component[] => {
+    if (!hasKnownLayout(row['sensorStatus'])) return [];
     const [reading = 0, warning = 0, critical = 0] = Object.keys(unitTemperature).map((name) => toNumber(row[name]));
     const health = critical > 0 && reading >= critical ? 'failed' : reading >= warning ? 'warning' : 'ok';
     const components = unitComponents.flatMap(({ column, kind, name }): Component[] => {

@@ -115,6 +115,8 @@ const dlinkSupplyStates: States = {
 
 /** chasEntPhysOperStatus: 5 is `secondary`, 7 `unpowered`, 8 `master`, 9 `idle` and 10 `pwrsave`. */
 const alcatelStates = { 1: 'ok', 2: 'failed', 5: 'ok', 6: 'absent', 7: 'failed', 8: 'ok', 9: 'ok', 10: 'ok' } as const;
+/** chasTempRange. */
+const alcatelTemperatureStates = { 2: 'absent', 3: 'ok', 4: 'warning', 5: 'failed' } as const;
 
 /** entPhysicalDescr, which ends with the type of the sensor, and entPhysicalName. */
 const fortinetSensorColumns = { type: entityColumns.description, name: entityColumns.name };
@@ -222,8 +224,9 @@ export const stateTables: readonly StateTable[] = [
   ...['6486.800', '6486.801'].flatMap((release): readonly StateTable[] => [
     { ...stateColumn('supply', `${release}.1.1.1.1.1.1.1.2`, alcatelStates), isIndexedByEntity: true },
     stateColumn('fan', `${release}.1.1.1.3.1.1.11.1.2`, { 0: 'absent', 1: 'failed', 2: 'ok' }),
-    stateColumn('temperature', `${release}.1.1.1.3.1.1.3.1.6`, { 2: 'absent', 3: 'ok', 4: 'warning', 5: 'failed' }),
   ]),
+  stateColumn('temperature', '6486.800.1.1.1.3.1.1.3.1.6', alcatelTemperatureStates),
+  stateColumn('temperature', '6486.801.1.1.1.3.1.1.3.1.4', alcatelTemperatureStates),
   // DLINKSW-ENTITY-EXT-MIB with two enterprise numbers, and the older EQUIPMENT-MIB.
   ...['171.14', '171.17'].flatMap((vendor) => [
     namedTable('temperature', `${vendor}.5.1.1.1.1`, 3, 7, { 1: 'ok', 2: 'failed' }),

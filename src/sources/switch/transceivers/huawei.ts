@@ -50,16 +50,25 @@ export async function readHuaweiModules(
 
 /**
  * Returns the optical power of each lane in watts. The units vary between switches. The value for the whole module is
- * in hundredths of dBm (as the MIB specifies) or in microwatts. The per-lane values are in dBm if the first one times
- * 100 equals the module's value. Otherwise they are in hundredths of dBm.
+ * in hundredths of dBm (as the MIB specifies) or in microwatts. The per-lane values are in dBm or in hundredths of
+ * dBm. They are sampled separately, so they only come close to the module's value.
  */
 function wattsOf(kind: 'received' | 'transmitted', row: Row): readonly number[] {
   const value = toNumber(row[kind]);
   if (value === undefined || value === NO_READING) return [];
   const lanes = toText(row[`${kind}Lanes`]).split(',').map(Number.parseFloat);
   const [firstLane = Number.NaN] = lanes;
-  if (!Number.isNaN(firstLane)) return lanes.map(dbmToWatts(Math.abs(100 * firstLane - value) <= 1 ? 1 : 100));
+  if (!Number.isNaN(firstLane)) return lanes.map(dbmToWatts(areInDbm(lanes, value) ? 1 : 100));
   const hasNegativeValue = [row.received, row.transmitted].some((power) => (toNumber(power) ?? 0) < NO_READING);
   const unit: UnitConverter = hasNegativeValue ? dbmToWatts(100) : divideBy(1e6);
   return [unit(value)];
+}
+
+/** No module reaches 10 dBm, so a value from 1,000 is in microwatts. Such switches have lanes in hundredths of dBm. */
+const MAX_HUNDREDTHS_OF_DBM = 1000;
+
+function areInDbm(lanes: readonly number[], moduleValue: number): boolean {
+  const known = lanes.filter(Number.isFinite);
+  const distance = (factor: number) => Math.min(...known.map((lane) => Math.abs(factor * lane - moduleValue)));
+  return moduleValue < MAX_HUNDREDTHS_OF_DBM && distance(100) < distance(1);
 }

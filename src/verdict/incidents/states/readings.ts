@@ -18,7 +18,7 @@ import { isFresh, isOsdUp } from '../../../model/storage/ceph-layout.ts';
 import type { Thing, ThingKind } from '../../../model/things.ts';
 import { thingOf } from '../../../model/things.ts';
 import { dnsThing, linkThing, portThing, sessionThing } from '../../../model/things-of-facts.ts';
-import { listStatelessSupplies } from '../../../model/watching/not-verified/supplies.ts';
+import { listStatelessParts } from '../../../model/watching/not-verified/stateless-parts.ts';
 import { bmcFacts } from '../../../sources/bmc/facts.ts';
 import { cephFacts } from '../../../sources/ceph/facts.ts';
 import { dnsFacts } from '../../../sources/dns/facts.ts';
@@ -75,7 +75,7 @@ export function listUnread(facts: FactsView): readonly Thing[] {
     ...listDrives(facts)
       .filter((drive) => !drive.isVerified || lacksWear(drive))
       .map(({ thing }) => thing),
-    ...listStatelessSupplies(facts).map(({ id, owner }) => thingOf('supply', owner, id)),
+    ...listStatelessParts(facts).map(({ id, kind, owner }) => thingOf(kind, owner, id)),
     ...namesOfSilent(switchFacts).flatMap((target) => all(kindsOfSwitch, target)),
     ...namesOfSilent(frrFacts).flatMap((target) => all(kindsOfRouter, target)),
     ...(facts.of(frrFacts).some(({ up }) => up) ? [] : all(['vrrp'])),
