@@ -1,6 +1,7 @@
 import { withoutDefaultProject } from '../../checks/framework/lone-project.ts';
 import type { Instance } from '../../protocols/lxd/api.ts';
 import { listInstances } from '../../protocols/lxd/instance-list.ts';
+import { parseBoolean } from '../../protocols/lxd/limits.ts';
 import { MAX_PROBING_INSTANCES } from '../../sources/probes/facts.ts';
 import { connectTo } from './lxd-access.ts';
 import { Progress } from './progress.ts';
@@ -42,7 +43,8 @@ export async function suggestInstances(
     const others = ofNetwork.filter((instance) => instance !== first);
     // Each member has its own firewall.
     const second =
-      others.find(({ location, type }) => location !== first.location && type === 'container') ?? others[0];
+      others.find((other) => other.location !== first.location && other.type === 'container' && !isOci(other)) ??
+      others[0];
     if (second) seconds.push({ name: withoutDefaultProject(nameOf(second)), neighbour: probing.map(nameOf)[0] });
   }
   return [...firsts, ...seconds].slice(0, MAX_PROBING_INSTANCES - known.size);
@@ -58,8 +60,15 @@ function networkOf({ expanded_devices: devices, project }: Instance, lxd: Discov
   return name && others.length === 0 ? `${isOfProject ? project : 'default'}/${name}` : undefined;
 }
 
-/** A container needs no agent. Among those, the one that has run for longest comes first, and then the oldest. */
-const mostSuitableFirst = (a: Instance, b: Instance): number =>
+const isOci = ({ expanded_config: config }: Instance): boolean =>
+  parseBoolean(config?.['volatile.container.oci']) === true;
+
+/**
+ * An OCI container comes last, because it often has neither curl nor a shell. A container needs no agent. Among equals,
+ * the one that has run for longest comes first, and then the oldest.
+ */
+export const mostSuitableFirst = (a: Instance, b: Instance): number =>
+  Number(isOci(a)) - Number(isOci(b)) ||
   Number(b.type === 'container') - Number(a.type === 'container') ||
   Math.trunc((Date.parse(a.last_used_at ?? '') - Date.parse(b.last_used_at ?? '')) / SAME_BOOT_MS) ||
   Date.parse(a.created_at ?? '') - Date.parse(b.created_at ?? '');
