@@ -121,12 +121,10 @@ test.each([
 const SERVER_SAMPLES = '# TYPE lxd_uptime_seconds counter\nlxd_uptime_seconds 9\n# EOF\n';
 
 /** Collects a member whose only instance runs, and is not in its metrics. Incus 7.6 omits a machine whose agent hangs. */
-function collectOmitted(type: string, metrics: string, isRestricted: boolean, processes = -1) {
+function collectOmitted(type: string, metrics: string, isRestricted: boolean) {
   vi.spyOn(LxdCluster.prototype, 'isRestrictedToProjects').mockResolvedValue(isRestricted);
   const [recorded] = JSON.parse(ofMachine('incus-6.0.4/agent-stopped', 'instances.json'));
   const listed = { ...recorded, type, location: 'm1', last_used_at: '2020-01-01T00:00:00Z' };
-  // The list of the previous cycle.
-  vi.spyOn(InstanceReader.prototype, 'find').mockReturnValue({ ...listed, state: { processes } });
   onTestFinished(() => void vi.restoreAllMocks());
   return collectOnce({
     ...cluster,
@@ -150,12 +148,9 @@ test.each([
   expect(page.match(/^lxd_uptime_seconds.*member="m1"/gm) ?? []).toHaveLength(metrics === SERVER_SAMPLES ? 1 : 0);
 });
 
-test.each([
-  [-1, ['default/vm1']],
-  [5, []],
-])('a machine without samples, whose state has %d processes, lacks an agent: %j', async (processes, expected) => {
+test('a machine without samples lacks an agent at once, so that its faults do not end', async () => {
   const compare = vi.spyOn(InstanceReader.prototype, 'compareAgents');
-  const { facts } = await collectOmitted('virtual-machine', SERVER_SAMPLES, false, processes);
-  expect(facts['m1']?.withoutAgent).toEqual(expected);
+  const { facts } = await collectOmitted('virtual-machine', SERVER_SAMPLES, false);
+  expect(facts['m1']?.withoutAgent).toEqual(['default/vm1']);
   expect(compare).toHaveBeenCalledWith(new Map([['default/vm1', false]]));
 });

@@ -6,21 +6,25 @@ import { isExpectedInMetrics } from '../../../protocols/lxd/instance-activity.ts
 import type { LxdMember } from '../../../protocols/lxd/member.ts';
 import type { LxdConfig } from '../config.ts';
 
-const isMachine = ({ type }: Instance): boolean => type === 'virtual-machine';
-
-/** By the last state of the machine, which does not depend on `/1.0/metrics`. */
-export const hadAgent = ({ cluster }: LxdMember, key: string): boolean =>
-  (cluster.instances.find(key)?.state?.processes ?? 0) > 0;
+type Input = CollectInput<LxdMember, LxdConfig>;
 
 /**
- * `PROJECT/NAME` of the running virtual machines that have no samples. Incus 7.6 and later omit a machine whose agent
- * hangs, and for a moment one that has been moved.
+ * Whether the agent can be why an instance has no samples. Incus 7.6 and later omit a virtual machine whose agent hangs,
+ * and for a moment one that has been moved. A separate certificate may also lack the permission, so the state decides.
  */
-export const listOmittedMachines = (client: LxdMember, agents: ReadonlyMap<string, boolean>): readonly string[] =>
-  client.cluster.instances.listed
-    .filter((instance) => isMachine(instance) && client.hosts(instance) && isExpectedInMetrics(instance))
+function mayLackAgent(instance: Instance, { client, config }: Input): boolean {
+  if (instance.type !== 'virtual-machine') return false;
+  return !config.metrics || (client.cluster.instances.find(keyOf(instance))?.state?.processes ?? 0) <= 0;
+}
+
+/** `PROJECT/NAME` of the running virtual machines that the server's metrics omit because of their agent. */
+export function listOmittedMachines(input: Input, reported: ReadonlySet<string>): readonly string[] {
+  const { client } = input;
+  return client.cluster.instances.listed
+    .filter((instance) => mayLackAgent(instance, input) && client.hosts(instance) && isExpectedInMetrics(instance))
     .map(keyOf)
-    .filter((key) => !agents.has(key));
+    .filter((key) => !reported.has(key));
+}
 
 /**
  * The error for a member whose metrics have no instances, or undefined if hanging agents can explain that.
@@ -28,14 +32,13 @@ export const listOmittedMachines = (client: LxdMember, agents: ReadonlyMap<strin
  * @param isEmpty whether even the server's own samples are missing, which it withholds from restricted certificates
  */
 export async function explainMissingInstances(
-  { client, config, signal }: CollectInput<LxdMember, LxdConfig>,
+  input: Input,
   expected: readonly Instance[] | undefined,
   isEmpty: boolean,
   cause: unknown,
 ): Promise<SourceError | undefined> {
-  // Only a separate certificate can lack the permission for a machine that is listed.
-  const mayHang = (instance: Instance) => isMachine(instance) && !(config.metrics && hadAgent(client, keyOf(instance)));
-  if (expected?.every(mayHang)) return undefined;
+  const { client, config, signal } = input;
+  if (expected?.every((instance) => mayLackAgent(instance, input))) return undefined;
   // The server does not show the settings of a metrics certificate to that certificate.
   const usesMetricsCertificate = config.metrics !== undefined || expected === undefined;
   if (usesMetricsCertificate && isEmpty)

@@ -18,7 +18,7 @@ import { knownFacts, type MemoryFacts, type ProcessCount } from '../facts.ts';
 import type { DiskFacts } from '../limit-facts.ts';
 import { itemTimeoutMs, type MemberCollector } from './collector.ts';
 import type { LeftOut } from './instance-tally.ts';
-import { explainMissingInstances, hadAgent, listOmittedMachines } from './missing-instances.ts';
+import { explainMissingInstances, listOmittedMachines } from './missing-instances.ts';
 import {
   listWithoutMemoryCgroup,
   readAgents,
@@ -65,8 +65,9 @@ export const native: MemberCollector = {
     const read = relayAll(input, relay);
     client.activity.track(read.then(() => relay.cpuSeconds));
     await read;
-    const omitted = listOmittedMachines(client, relay.agents);
-    client.cluster.instances.compareAgents(new Map([...relay.agents, ...omitted.map((key) => [key, false] as const)]));
+    const reported = new Set([...relay.agents.keys(), ...relay.leftOut.map(({ instance }) => instance)]);
+    for (const key of listOmittedMachines(input, reported)) relay.agents.set(key, false);
+    client.cluster.instances.compareAgents(relay.agents);
     const labels = { source: client.cluster.server, member: client.name };
     emit(impossibleSamples, labels, relay.impossible);
     emit(refusedSamples, labels, relay.refused);
@@ -76,10 +77,7 @@ export const native: MemberCollector = {
     reportShortLists(relay.leftOut, input);
     return {
       filesystems: relay.filesystems,
-      withoutAgent: [
-        ...relay.agents.keys().filter((key) => !relay.agents.get(key)),
-        ...omitted.filter((key) => !hadAgent(client, key)),
-      ],
+      withoutAgent: [...relay.agents.keys()].filter((name) => !relay.agents.get(name)),
       withoutMemoryCgroup: relay.withoutMemoryCgroup,
       processCounts: relay.processCounts,
       ...measureUsage(input, relay),
