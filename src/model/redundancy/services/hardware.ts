@@ -51,10 +51,7 @@ function listSupplies(bmc: Partial<BmcFacts>, owner: string, removedCount: numbe
   const expected = units.length + removedCount;
   const stated = statedMinimumOf(installed, expected);
   // A server can run throttled with fewer supplies than its BMC asks for.
-  const need =
-    stated > minimum
-      ? { minimum: stated, isServing: current >= minimum && powerOn === true ? true : undefined }
-      : { minimum };
+  const need = stated > minimum ? { minimum: stated, isServing: current >= minimum || undefined } : { minimum };
   return [{ of: { component: 'psu' }, units, expected, ...need, needs: [thingOf('supply', owner)] }];
 }
 

@@ -58,7 +58,8 @@ test.each([
 
 test('a server that runs with fewer supplies than its BMC needs has no outage', () => {
   const powerSupplies = [alive, dead, dead, dead].map((supply, i) => ({ name: `PS${i}`, id: `${i}`, ...supply }));
-  expect(watch()(bmc({ powerSupplies, powerOn: true }), 5).state).toBe('degraded');
+  for (const power of [{ powerOn: true }, {}])
+    expect(watch()(bmc({ powerSupplies, ...power }), 5).state).toBe('degraded');
 });
 
 test('a server runs although all of its power supplies are reported as disabled', () => {
