@@ -100,13 +100,24 @@ const notSetUp: NotVerified = {
   input: 'internet-probe',
 };
 
+function downloadsNotVerified(name: string, { results }: InternetResult): readonly NotVerified[] {
+  if (!results.every(({ isSmall }) => isSmall)) return [];
+  const gap = results.some(({ url }) => /^https:/i.test(url))
+    ? { reason: 'the sites refuse the TLS handshake of its program', remedy: remedies.program }
+    : {
+        reason: 'its probes use HTTP, which only needs small packets',
+        remedy: 'run `rackwatch init`, which offers HTTPS',
+      };
+  return [{ ...notSetUp, subject: `whether downloads hang in ${name}`, ...gap }];
+}
+
 export function internetNotVerified(facts: FactsView): readonly NotVerified[] {
   if (!facts.reachability(probesFacts).some(({ target }) => target === INTERNET_TARGET))
     return knownInstances(facts)?.some((instance) => isRunning(instance) && instance.nics.length > 0) ? [notSetUp] : [];
   return listInternetResults(facts).flatMap((result) => {
     const reason = describeUnmonitored(result);
-    if (reason === undefined) return [];
     const name = hasOnlyDefaultProject(facts) ? result.instance.replace(/^default\//, '') : result.instance;
+    if (reason === undefined) return downloadsNotVerified(name, result);
     const remedy = result.obstacle
       ? remedies[result.obstacle.kind]
       : 'correct the URL, or repair the way out of the instance';

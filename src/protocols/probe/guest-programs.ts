@@ -5,8 +5,11 @@ import { isIPv4 } from 'node:net';
 /** The resolver of glibc tries its second server after five seconds. The daemon's shutdown waits for the request. */
 export const LIMIT_SECONDS = 6;
 
-/** `answer`: a server has answered, with any status or TLS error. `unsuitable`: this program doesn't take the options. */
-export type Outcome = 'answer' | 'resolve' | 'connect' | 'unsuitable' | 'unclear';
+/**
+ * `answer`: a server has answered, with any status. `refusal`: it has refused the TLS handshake, which only takes a small
+ * packet. `unsuitable`: this program doesn't take the options.
+ */
+export type Outcome = 'answer' | 'refusal' | 'resolve' | 'connect' | 'unsuitable' | 'unclear';
 
 export interface GuestProgram {
   readonly name: string;
@@ -23,10 +26,10 @@ const curlOutcomes: Readonly<Record<number, Outcome>> = {
   6: 'resolve',
   7: 'connect',
   28: 'connect',
-  // A failed TLS handshake, an empty or odd reply, and a reset have all come from the server.
+  35: 'refusal',
+  // An empty or odd reply, and a reset, have come from the server too.
   1: 'answer',
   8: 'answer',
-  35: 'answer',
   52: 'answer',
   56: 'answer',
 };
@@ -47,7 +50,8 @@ const timeoutCodes = [124, 143];
 function interpretWget(code: number, stderr: string): Outcome {
   if (stderr.includes('unrecognized option')) return 'unsuitable';
   // 8 is GNU's code for an error status, and for a redirect that it doesn't follow.
-  if (code === 8 || /HTTP\/\d|TLS error from peer|Unable to establish SSL connection/.test(stderr)) return 'answer';
+  if (code === 8 || /HTTP\/\d/.test(stderr)) return 'answer';
+  if (/TLS error from peer|Unable to establish SSL connection/.test(stderr)) return 'refusal';
   // Both programs only print this once they have an address.
   if (stderr.includes('Connecting to')) return 'connect';
   return timeoutCodes.includes(code) || /unable to resolve|bad address/.test(stderr) ? 'resolve' : 'unclear';

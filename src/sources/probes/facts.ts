@@ -55,6 +55,8 @@ export interface UrlResult {
   readonly url: string;
   /** `ipv4`: the URL has answered over IPv4 before, and now only answers over IPv6. */
   readonly failure?: 'resolve' | 'connect' | 'ipv4' | undefined;
+  /** Its answer needed no packet of full size, so downloads may still hang. */
+  readonly isSmall?: boolean;
   readonly hasPassed: boolean;
 }
 

@@ -11,7 +11,7 @@ const asNobody: GuestOptions = { user: 65534, group: 65534, environment: { LC_AL
 const killedCodes = [137, 143];
 
 /** The result of a request, or why it was not sent. */
-export type Reply = 'answer' | 'resolve' | 'connect' | Obstacle;
+export type Reply = 'answer' | 'refusal' | 'resolve' | 'connect' | Obstacle;
 
 export interface Replies {
   /** With the address family that the program chooses. */

@@ -14,7 +14,7 @@ const MAX_ROUND_MS = 1000 * (ROUND_SECONDS + 15);
 /** How often IPv4 is tried for a URL that has never answered over it, as in an instance that only has IPv6. */
 const ROUNDS_PER_IPV4_TRIAL = 10;
 
-type Attempt = Pick<UrlResult, 'failure'> | { readonly obstacle: Obstacle };
+type Attempt = Pick<UrlResult, 'failure' | 'isSmall'> | { readonly obstacle: Obstacle };
 
 /** Requests some URLs from inside one instance. */
 export class InternetProbe {
@@ -67,7 +67,7 @@ export class InternetProbe {
       const url = this.urls[index] as string;
       if ('obstacle' in attempt) return [];
       if (!attempt.failure) this.passed.add(url);
-      return { url, failure: attempt.failure, hasPassed: this.passed.has(url) };
+      return { url, ...attempt, hasPassed: this.passed.has(url) };
     });
     if (results.some(({ failure }) => !failure)) {
       this.passedAtMs = clock.monotonic();
@@ -111,9 +111,10 @@ export class InternetProbe {
     const needsIpv4 = this.passedOverIpv4.has(url);
     const { anyFamily, ipv4 } = await this.#client.request(url, needsIpv4 || isIpv4TrialDue);
     if (typeof anyFamily === 'object') return { obstacle: anyFamily };
-    if (anyFamily !== 'answer') return { failure: anyFamily };
-    if (ipv4 === 'answer') this.passedOverIpv4.add(url);
-    if (!needsIpv4 || !ipv4 || ipv4 === 'answer') return {};
+    if (anyFamily !== 'answer' && anyFamily !== 'refusal') return { failure: anyFamily };
+    const hasIpv4 = ipv4 === 'answer' || ipv4 === 'refusal';
+    if (hasIpv4) this.passedOverIpv4.add(url);
+    if (!needsIpv4 || !ipv4 || hasIpv4) return { isSmall: anyFamily === 'refusal' || /^http:/i.test(url) };
     return typeof ipv4 === 'object' ? { obstacle: ipv4 } : { failure: 'ipv4' };
   }
 }

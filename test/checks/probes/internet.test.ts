@@ -163,6 +163,17 @@ test.each<readonly [string, object, string]>([
   });
 });
 
+test.each([
+  ['http', 'its probes use HTTP'],
+  ['https', 'the sites refuse the TLS handshake'],
+])('a probe that only gets small packets over %s says that it misses hanging downloads', (scheme, reason) => {
+  const { round } = start();
+  const results = URLS.map((url) => ({ url: url.replace('http', scheme), hasPassed: true, isSmall: true }));
+  expect(round([{ ...resultOf('db', 0), results }]).gaps).toMatchObject([
+    { subject: 'whether downloads hang in p/db', reason: expect.stringContaining(reason) },
+  ]);
+});
+
 test('an instance that is booting has two minutes', () => {
   const { round, traced } = start();
   const instances = [{ ...db, lastUsedAt: traced.nowMs / 1000 }];

@@ -24,6 +24,7 @@ test.each([
   [BUSYBOX, 143, '', 'resolve'],
   [BUSYBOX, 143, 'Connecting to 192.0.2.9 (192.0.2.9:80)', 'connect'],
   [BUSYBOX, 143, 'Connecting to 192.0.2.1 (192.0.2.1:80)\n  HTTP/1.1 302 Found\nConnecting to 192.0.2.9', 'answer'],
+  [BUSYBOX, 1, 'Connecting to a.example.net (192.0.2.131:443)\nwget: TLS error from peer (alert code 40): handshake failure', 'refusal'],
 ])('program %d with the exit code %d and %j means %s', (index, code, stderr, outcome) => {
   expect(guestPrograms[index]?.interpret(code, stderr)).toBe(outcome);
 });
@@ -31,11 +32,11 @@ test.each([
 type Answer = { code: number; stdout?: string; stderr?: string };
 
 /** An instance in which each program behaves like `guest.answer`. */
-function startGuest() {
+function startGuest(urls = URLS) {
   const clock = createClock();
   const runs: { command: readonly string[]; options: GuestOptions | undefined }[] = [];
   const guest = { status: 'Running', answer: (_: readonly string[]): Answer | Promise<Answer> => ({ code: 0 }) };
-  const probe = new InternetProbe('p/web', URLS, {
+  const probe = new InternetProbe('p/web', urls, {
     async run(command, options) {
       runs.push({ command, options });
       return { stdout: '', stderr: '', ...(await guest.answer(command)) };
@@ -74,6 +75,16 @@ test('only rounds in which every URL fails count, and one answer starts the coun
     counts.push((await round())?.failedRounds);
   }
   expect(counts).toEqual([1, 2, 0, 1]);
+});
+
+test.each([
+  ['https', 0, false],
+  ['https', 35, true],
+  ['http', 0, true],
+])('over %s, the exit code %d passes, and its answer is small: %s', async (scheme, code, isSmall) => {
+  const { guest, round } = startGuest(URLS.map((url) => url.replace('http', scheme)));
+  guest.answer = () => ({ code });
+  expect(await round()).toMatchObject({ failedRounds: 0, results: [{ isSmall }, { isSmall }] });
 });
 
 /** Only IPv6 works. Like the real programs, curl falls back to it, and BusyBox prefers it. */

@@ -20,12 +20,12 @@ build() {
   outside sh -ec 'ip link set lo up; for host in 130 131 132; do ip address add 192.0.2.$host/25 dev wan; ip address add fd00:2::$host/64 dev wan nodad; done; ip link set wan up'
   start_name_server
   openssl req -x509 -newkey rsa:3072 -nodes -subj /CN=a.example.net -keyout "$LAB/site.key" -out "$LAB/site.crt" 2>/dev/null
-  # The second site only returns errors. The TLS of Debian's BusyBox needs the lowest security level, unlike that of Alpine.
+  # The second site only returns errors. The TLS of Debian's BusyBox needs the lowest security level and SHA-1, unlike that of Alpine.
   ip netns exec "$INTERNET" node -e '
     const answer = (q, r) => r.writeHead(q.headers.host[0] === "a" ? 200 : 503).end();
     const [key, cert] = process.argv.slice(1).map((file) => fs.readFileSync(file));
     http.createServer(answer).listen(80);
-    https.createServer({ key, cert, ciphers: "DEFAULT@SECLEVEL=0" }, answer).listen(443);
+    https.createServer({ key, cert, ciphers: "DEFAULT@SECLEVEL=0", sigalgs: "RSA-PSS+SHA256:RSA+SHA256:RSA+SHA1" }, answer).listen(443);
   ' "$LAB/site.key" "$LAB/site.crt" </dev/null &>/dev/null &
   echo $! >"$LAB/web-sites.pid"
   c network set $BRIDGE ipv4.nat=true raw.dnsmasq=$'no-resolv\nserver=192.0.2.130\ncache-size=0'
