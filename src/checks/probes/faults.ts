@@ -211,7 +211,7 @@ function describeOutages(
     new Set(probes.map(({ instances }) => instances[0])).size > 1 && probes.every((probe) => addsToTitle(place, probe));
   const ofNames = adviseOnPublicNames(probes, context);
   // An error that only the public name returns is not from the application.
-  const answers = ofNames ? undefined : describeAnsweringServers(probes);
+  const answers = ofNames?.action ? undefined : describeAnsweringServers(probes);
   const ofEntrance = ofNames ?? adviseOnProxies(probes, context);
   const starts = describeRecentStarts(probes, Math.min(...probes.map(failedAtMs)), context.facts);
   const clues = [answers, ofEntrance?.hint, describeAclsOnPath(probes, context.facts), starts];

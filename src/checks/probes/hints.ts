@@ -26,17 +26,18 @@ export function describeAnsweringServers(probes: readonly PlacedProbe[]): string
   return `The web server${names.length > 0 ? ` in ${enumerate(names)}` : ''} itself answers`;
 }
 
-/** Undefined unless all probes are of public names whose sites still work at their published ports. */
+/** Advice for the public names whose sites still work at their published ports. It has an action if all probes are such. */
 export function adviseOnPublicNames(probes: readonly PlacedProbe[], input: ProbeInput) {
   const worksAtOrigin = (probe: PlacedProbe) => {
     const origins = originsOf(probe, listProbes(input));
     return origins.length > 0 && origins.every(({ condition }) => condition === 'passes');
   };
-  if (!probes.every(worksAtOrigin)) return undefined;
-  return {
-    hint: 'The site still works at its published port',
-    action: `Check the DNS records, the router and any CDN in front of ${enumerate(probes.map(({ name }) => name))}`,
-  };
+  const names = probes.filter(worksAtOrigin).map(({ name }) => name);
+  if (names.length === 0) return undefined;
+  const front = `the DNS records, the router and any CDN in front of ${enumerate(names)}`;
+  return names.length === probes.length
+    ? { hint: 'The site still works at its published port', action: `Check ${front}` }
+    : { hint: `Some sites still work at their published ports, so also check ${front}` };
 }
 
 /** Names the instances on the servers of the probes that were started around their last success, the last one first. */

@@ -24,6 +24,8 @@ export class SiteSetup {
   readonly #configured: readonly ProbeConfig[];
   /** Of the configured and the new probes. */
   readonly #names: Set<string>;
+  /** Of the sites that the user has named in this run. */
+  readonly #givenOrigins = new Set<string>();
   readonly #otherDomains: { readonly host: string; readonly target: URL; readonly hops: number }[] = [];
   #search: SiteSearch | undefined;
 
@@ -38,6 +40,7 @@ export class SiteSetup {
   async add(sites: readonly Site[]): Promise<readonly SiteEntry[]> {
     const entries: SiteEntry[] = [];
     for (const site of sites) {
+      for (const { origin } of site) this.#givenOrigins.add(origin);
       const known = this.#findProbe(site);
       if (known) print(`– ${known} already has a probe. To try it again, first remove it from sources.probes.targets.`);
       else entries.push(...(await this.#addSite(site, 0)));
@@ -66,7 +69,7 @@ export class SiteSetup {
     const entries: SiteEntry[] = [];
     // The list grows if a target redirects again.
     for (const { hops, host, target } of this.#otherDomains) {
-      if (this.#findProbe([target])) continue;
+      if (this.#givenOrigins.has(target.origin) || this.#findProbe([target])) continue;
       const question = printable(`${host} redirects to ${nameOf(target)}, in another domain. Probe that too?`);
       if (await this.#prompt.offer(question, printable(`--site ${target.origin}`)))
         entries.push(...(await this.#addSite([target], hops + 1)));

@@ -202,8 +202,10 @@ function continueEntry(
   const server = conditionOfServer(incidents, states);
   const isFirstDown = server === 'down' && !open.wasServerDown;
   const isBooting = server === 'runs' && open.wasServerDown;
+  // The probes of the instances behind a dead daemon only show after a round that they still work.
+  const knowsMore = server === 'runs' && !entry.affected?.some(({ condition }) => condition === 'down');
   // Effects that outlast their cause are fewer than before, and do not replace its text.
-  const isLarger = now.state === entry.state && (isFirstDown || (now.size >= entry.size && !isBooting));
+  const isLarger = now.state === entry.state && (isFirstDown || ((knowsMore || now.size >= entry.size) && !isBooting));
   // The repair of a failed OSD is planned work, but its line stays that of a failure.
   const isRepair = now.isMaintenance && !entry.isMaintenance && now.check === entry.check;
   const isPeak = isWorse(now.state, entry.state) || (isLarger && !isRepair);

@@ -50,7 +50,7 @@ export function nextOutages(state: OutageState, step: OutageStep): OutageUpdate 
   if (!startup.awaitsReads) for (const outage of listOpen(outages, nowMs)) followServers(outage, step);
 
   const boot = readBootQueue(findingsOf(verdict), input, state.bootQueues);
-  const candidates = listCandidates(verdict, boot.queue, outages, nowMs);
+  const candidates = listCandidates(verdict, boot.queue, outages, input);
   const pending = new PendingTriggers(state.pendingTriggers, candidates, step);
 
   // pending → firing

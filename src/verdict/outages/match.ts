@@ -1,4 +1,6 @@
+import type { CheckInput } from '../../checks/framework/check.ts';
 import type { DatedFinding } from '../../checks/framework/finding.ts';
+import { listProbes } from '../../model/probes/probes.ts';
 import { thingId } from '../../model/things.ts';
 import { timing } from '../../model/timing.ts';
 import { isLostInstance } from '../incidents/states/availability.ts';
@@ -24,8 +26,9 @@ export function listCandidates(
   verdict: Verdict,
   queue: BootQueue,
   all: readonly OutageDraft[],
-  nowMs: number,
+  input: CheckInput,
 ): readonly Candidate[] {
+  const { nowMs } = input;
   const open = all.filter((outage) => isOpen(outage, nowMs));
   const isAfterBoot = queue.size > 0 || all.some(hasReturned);
   const byKey = new Map<string, Outage[]>();
@@ -37,14 +40,16 @@ export function listCandidates(
     return { ...broken, outages, newTriggers: [] };
   });
   const continued = new Set(candidates.flatMap(({ outages }) => outages));
-  const aboutToEnd = open.filter((outage) => !hasEnded(outage) && !continued.has(outage));
+  const aboutToEnd = new Set(open.filter((outage) => !hasEnded(outage) && !continued.has(outage)));
   // While the servers return from a blackout one by one, the checks cannot tell what else the missing servers explain.
   const lacksServer = findingsOf(verdict).some(isServerTrigger);
   const blackouts = open.filter((outage) => lacksServer && nowMs < outage.growsUntilMs && isBlackout(outage));
   for (const candidate of candidates.filter(({ beginsNoOutage }) => !beginsNoOutage)) {
     const { outages, triggers } = candidate;
     if (outages.length === 0 && candidate.incident.cause.subject.kind !== 'instance') outages.push(...blackouts);
-    if (outages.length === 0) outages.push(...aboutToEnd.filter((outage) => hasSameLosses(candidate, outage)));
+    const isSameLoss = (outage: Outage) =>
+      (aboutToEnd.has(outage) && hasSameLosses(candidate, outage)) || isLateProbe(candidate, outage, input);
+    if (outages.length === 0) outages.push(...open.filter(isSameLoss));
     const isReported = (trigger: DatedFinding) =>
       outages.some(
         (outage) =>
@@ -94,6 +99,17 @@ const isUrgentEnoughFor = ({ isGroupCritical }: BrokenIncident, { isCritical }: 
 const hasSameLosses = (broken: BrokenIncident, outage: Outage): boolean =>
   isUrgentEnoughFor(broken, outage) &&
   broken.incident.losses.some((loss) => isLostInstance(loss) && outage.lost.has(loss.name));
+
+/** The probes of one address, such as the names of a site, can see the same failure in different rounds. */
+function isLateProbe({ group, incident: { cause } }: BrokenIncident, outage: Outage, input: CheckInput): boolean {
+  if (cause.subject.kind !== 'probe' || input.nowMs >= outage.growsUntilMs) return false;
+  const addressOf = ({ thing }: DatedFinding) => listProbes(input).find((probe) => probe.thing.id === thing)?.address;
+  const address = addressOf(cause);
+  return (
+    address !== undefined &&
+    group.causes.some((other) => outage.causes.has(other.thing) && addressOf(other) === address)
+  );
+}
 
 /** Includes the triggers that have just ended. */
 function hasTrigger({ triggers }: Outage, trigger: DatedFinding): boolean {

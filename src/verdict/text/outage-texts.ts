@@ -20,10 +20,14 @@ const MAX_LENGTH = 240;
 /** alerts/templates/page.tmpl cuts a longer title. */
 const MAX_TITLE_LENGTH = 180;
 
+/** A list of names in parentheses. The `(origin)` of a probe is part of its name. */
+const LIST = / \((?!origin\))(?:[^()]|\([^()]*\))*\)/g;
+const LAST_LIST = new RegExp(`${LIST.source}$`);
+
 /** Drops the lists of names, and then the effect, until the title fits. The action and `affected` have names too. */
 function shortenTitle(title: string, cause: string): string {
-  const withoutLists = (text: string) => text.replaceAll(/ \([^()]*\)/g, '');
-  const candidates = [title, title.replace(/ \([^()]*\)$/, ''), withoutLists(title), cause, withoutLists(cause)];
+  const withoutLists = (text: string) => text.replaceAll(LIST, '');
+  const candidates = [title, title.replace(LAST_LIST, ''), withoutLists(title), cause, withoutLists(cause)];
   return plainText(candidates.find(({ length }) => length <= MAX_TITLE_LENGTH) ?? title, MAX_TITLE_LENGTH);
 }
 

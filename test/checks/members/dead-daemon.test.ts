@@ -79,3 +79,13 @@ test('the pages say that the daemon is down, and that the instance passes its pr
   expect(textOf(page('/'))).toContain('daemon is down');
   expect(textOf(page('/'))).not.toMatch(/offline|cut off/);
 });
+
+test('History drops the doubt about an instance once it has passed its probe', () => {
+  const evaluator = start();
+  const reads = [clusterWith(true, [{}], node), clusterWith(false, [], node), clusterWith(false, [{}], node)];
+  const effects = reads.map((observed, minute) => {
+    evaluator.update(viewsOf(observed), 60_000 * minute);
+    return evaluator.records.history.entries[0]?.worstEffect;
+  });
+  expect(effects.slice(1)).toEqual([expect.stringMatching(/^2 instances have/), 'the state of p/db is unknown']);
+});

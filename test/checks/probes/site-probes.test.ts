@@ -95,3 +95,49 @@ test.each([
   traced.hold(cluster({ instances, results: [{ ...byName, lossesAtMs }, atPort], selection: { derived: false } }), 30);
   expect(traced.evaluator.records.latest?.verdict.incidents.map(({ cause }) => cause.check)).toEqual(checks);
 });
+
+/** Several sites behind one address. @returns a function that plays rounds in which the named probes are refused */
+function startSites(hosts: readonly string[], addressOf = (_: string) => byName.address) {
+  const traced = new TracedCluster(checkedTrace());
+  traced.stepSeconds = 15;
+  const probes = hosts.flatMap((host) => [
+    { ...byName, name: host, host, address: addressOf(host) },
+    { ...atPort, name: `${host} (origin)`, host },
+  ]);
+  const passedAtMs = new Map<string, number>();
+  function play(rounds: number, failing: readonly string[]) {
+    for (let round = 0; round < rounds; round++) {
+      const results = probes.map((probe) => {
+        const failure = failing.includes(probe.name) ? refused : undefined;
+        if (!failure) passedAtMs.set(probe.name, traced.nowMs);
+        return { ...probe, failure, passedAtMs: passedAtMs.get(probe.name) };
+      });
+      traced.hold(cluster({ instances: [web], results, selection: { derived: false } }), 30);
+    }
+    return traced.evaluator.openOutages.map(({ texts }) => texts);
+  }
+  play(4, []);
+  return play;
+}
+
+const WWW = `www.${SITE}`;
+
+test.each([
+  ['one address', () => byName.address, 1],
+  ['two addresses', (host: string) => (host === WWW ? '198.51.100.81' : byName.address), 2],
+])('names of %s that fail one after the other', (_, addressOf, count) => {
+  const play = startSites([SITE, WWW], addressOf);
+  expect(play(3, [WWW])).toHaveLength(1);
+  expect(play(12, [SITE, WWW])).toHaveLength(count);
+});
+
+test('a dead origin does not hide the dead router of another site', () => {
+  const [outage] = startSites([SITE, WWW])(6, [SITE, WWW, `${WWW} (origin)`]);
+  expect(JSON.stringify(outage)).toContain(`the router and any CDN in front of ${SITE}`);
+});
+
+test('a shortened title does not name the public probes instead of their origins', () => {
+  const hosts = ['first', 'second', 'third'].map((name) => `${name}-long-name.${SITE}`);
+  const origins = hosts.map((host) => `${host} (origin)`);
+  expect(startSites(hosts)(6, origins)).toMatchObject([{ title: expect.stringMatching(/ fail their probes$/) }]);
+});

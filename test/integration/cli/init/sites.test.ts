@@ -270,6 +270,12 @@ describe('a redirect to another host', () => {
     expect([config.sources.probes.targets, requested.has(OTHER)]).toEqual([entries, reply === 'y']);
   });
 
+  test('in another domain is no question if the owner has named that site', async () => {
+    const surroundings = await internet(redirecting(`http://${OTHER}/login`));
+    const { output } = await runInit({ ...access, site: [plain, `http://${OTHER}`] }, surroundings);
+    expect(output).not.toContain('Probe that too?');
+  });
+
   test('is followed for a site that is already configured', async () => {
     const surroundings = await internet(redirecting(`http://${WWW}/`));
     const { config } = await runInit({ config: await configure([plain]) }, surroundings);
