@@ -43,7 +43,11 @@ async function startAlertmanager(tree: string) {
 }
 
 function settingsOf({ insights, probes, sources }: DemoRack, stateFile: string, alertmanager: string) {
-  const patient = Object.entries({ ...sources, probes: probes.config }).map(([name, settings]) => [
+  // The stored states know the internet probes by these URLs.
+  const probesConfig = JSON.parse(
+    JSON.stringify(probes.config).replaceAll(/https(?=:\/\/example\.(com|org)\/)/g, 'http'),
+  );
+  const patient = Object.entries({ ...sources, probes: probesConfig }).map(([name, settings]) => [
     name,
     { ...settings, timeout: '100s', min_age: '1ms', ...(name === 'ovn' && { answer_timeout: '60s' }) },
   ]);
