@@ -21,7 +21,7 @@ import { listTasks, type Task } from './todo.ts';
 import type { Week } from './weeks.ts';
 import { inWordsOf, titleOfSubject } from './words.ts';
 
-export interface ReportedIncident extends Omit<LogEntry, 'causeKeys' | 'isYoung' | 'size'> {
+export interface ReportedIncident extends Omit<LogEntry, 'causeKeys' | 'isYoung' | 'size' | 'wasServerDown'> {
   /** How long it was an outage within the period. Absent if it was none. */
   readonly outageMs: number | undefined;
 }
@@ -155,10 +155,12 @@ function readPast(records: Sources, period: Period, present: Present) {
   const entries = records.entries(period);
   const uptime = uptimeOf(period, entries);
   const isWithin = ({ fromMs, toMs }: Period) => fromMs < period.toMs && toMs >= period.fromMs;
-  const incidents = entries.toReversed().map(({ causeKeys: _, isYoung: __, size: ___, ...entry }): ReportedIncident => {
-    const [outages, affected] = [outagesOf(entry, nowMs).filter(isWithin), entry.affected?.filter(isWithin)];
-    return { ...entry, outages, affected, outageMs: outages.length > 0 ? coveredMs(outages, period) : undefined };
-  });
+  const incidents = entries
+    .toReversed()
+    .map(({ causeKeys, isYoung, size, wasServerDown, ...entry }): ReportedIncident => {
+      const [outages, affected] = [outagesOf(entry, nowMs).filter(isWithin), entry.affected?.filter(isWithin)];
+      return { ...entry, outages, affected, outageMs: outages.length > 0 ? coveredMs(outages, period) : undefined };
+    });
   return {
     monitored: uptime.monitored,
     // After a step back of the clock, some time is recorded twice.

@@ -34,6 +34,7 @@ const entrySchema = z.object({
   outages: z.array(z.object({ fromMs: time, toMs: time })).optional(),
   affected: z.array(affectedSchema).optional(),
   isYoung: z.literal(true).optional(),
+  wasServerDown: z.literal(true).optional(),
   causeKeys: z.array(z.string()).optional(),
 });
 const flag = z.literal(true).optional();

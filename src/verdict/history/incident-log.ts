@@ -17,8 +17,6 @@ interface OpenEntry {
   keys: ReadonlySet<string>;
   /** A server was out of service. */
   hasAbsence?: boolean;
-  /** That server was known to be offline or powered off. */
-  wasServerDown?: boolean;
   /** Whether it was an outage at the last update. */
   wasOutage?: boolean;
   /** The observations that it explained at the last update. */
@@ -155,7 +153,7 @@ export class IncidentLog {
   }
 
   #end(open: OpenEntry, toMs: number): void {
-    const { causeKeys: _, ...entry } = open.entry;
+    const { causeKeys: _, wasServerDown: __, ...entry } = open.entry;
     const recent = this.#ended.filter((other) => (other.toMs ?? 0) > toMs - MAX_AGE_MS);
     let nameCount = 0;
     this.#ended = [{ ...entry, toMs: Math.max(toMs, entry.fromMs) }, ...recent].slice(0, MAX_ENTRIES).map((ended) => {
@@ -185,7 +183,8 @@ const explains = ({ findings }: Incident, { causeKeys }: LogEntry): boolean =>
 /** What the incidents of an entry say about their server. One that shuts down or boots `runs` without its daemon. */
 function conditionOfServer(incidents: readonly Incident[], states?: ServerStates): 'down' | 'runs' | undefined {
   const absence = incidents.map(({ cause }) => cause).find(isAbsence);
-  if (!absence || absence.planned) return undefined;
+  // A server that runs although the cluster has healed it is worse than one that is down.
+  if (!absence || absence.planned || absence.check === 'HealedMemberStillPowered') return undefined;
   if (states?.isServerRunning(absence.name)) return 'runs';
   return (absence.work ?? absence).state === 'broken' ? 'down' : undefined;
 }
@@ -200,8 +199,8 @@ function continueEntry(
   const { entry } = open;
   // The line of a server says that it was down, and not how it looked before or afterwards.
   const server = conditionOfServer(incidents, states);
-  const isFirstDown = server === 'down' && !open.wasServerDown;
-  const isBooting = server === 'runs' && open.wasServerDown;
+  const isFirstDown = server === 'down' && !entry.wasServerDown;
+  const isBooting = server === 'runs' && entry.wasServerDown;
   // The probes of the instances behind a dead daemon only show after a round that they still work.
   const knowsMore = server === 'runs' && !entry.affected?.some(({ condition }) => condition === 'down');
   // Effects that outlast their cause are fewer than before, and do not replace its text.
@@ -212,7 +211,6 @@ function continueEntry(
   const isPlanned = now.isMaintenance && entry.state === 'unknown';
   const causeKeys = incidents.slice(0, MAX_CAUSE_KEYS).map(({ key }) => key);
   open.hasAbsence ||= incidents.some(({ cause }) => isAbsence(cause));
-  open.wasServerDown ||= isFirstDown;
   open.keys = new Set(incidents.flatMap(({ findings }) => findings.map(({ key }) => key)));
   const ofEntry = interval.observations.filter(({ faults }) => faults?.some(({ key }) => open.keys.has(key)));
   addInterval(open, interval, ofEntry, now.state === 'broken');
@@ -220,7 +218,8 @@ function continueEntry(
   // A system can report that the cause is older than its first effect.
   const starts = incidents.filter((incident) => isSameEvent(entry.fromMs, incident)).map(({ sinceMs }) => sinceMs);
   const fromMs = starts.reduce((first, sinceMs) => Math.min(first, sinceMs), entry.fromMs);
-  open.entry = { ...(isPeak || isPlanned ? now : entry), fromMs, causeKeys, outages, affected };
+  const wasServerDown = entry.wasServerDown || isFirstDown || undefined;
+  open.entry = { ...(isPeak || isPlanned ? now : entry), fromMs, causeKeys, wasServerDown, outages, affected };
 }
 
 /** The outages and the losses get the same time, so an instance is only down within an outage. */

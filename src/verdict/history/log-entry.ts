@@ -26,6 +26,8 @@ export interface LogEntry {
   readonly isYoung?: true | undefined;
   /** While it lasts: the keys of its causes, by which a restarted process recognises it. */
   readonly causeKeys?: readonly string[] | undefined;
+  /** While it lasts: its server was known to be offline or powered off. */
+  readonly wasServerDown?: true | undefined;
 }
 
 export const outagesOf = ({ fromMs, outages, state, toMs }: Omit<LogEntry, 'size'>, nowMs: number): readonly Period[] =>

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { TargetView } from '../../../src/engine/target.ts';
 import type { Verdict } from '../../../src/verdict/incidents/verdict.ts';
 import type { ObservedCluster } from '../../insights/targets.ts';
+import { temporaryFile } from '../../support/temporary.ts';
 import { textOf } from '../../ui/render.ts';
 import { start, viewsOf } from '../../verdict/assessing.ts';
 import { observe } from '../../verdict/events/observing.ts';
@@ -88,4 +89,14 @@ test('History drops the doubt about an instance once it has passed its probe', (
     return evaluator.records.history.entries[0]?.worstEffect;
   });
   expect(effects.slice(1)).toEqual([expect.stringMatching(/^2 instances have/), 'the state of p/db is unknown']);
+});
+
+test('History still says that a server was offline while it boots, also after a restart of rackwatch', async () => {
+  const stateFile = temporaryFile('state.json');
+  const before = start(stateFile);
+  for (const minute of [0, 1, 2]) before.update(viewsOf(clusterWith(minute === 0, [])), 60_000 * minute);
+  await before.close();
+  const after = start(stateFile);
+  const { verdict } = after.update(viewsOf(clusterWith(false, [], node)), 180_000);
+  expect([verdict.incidents[0]?.what, after.records.history.entries[0]?.cause]).toEqual([UNREACHABLE, 'a is offline']);
 });
