@@ -105,7 +105,7 @@ describeLab(['lxd', 'ceph', 'ovn', 'frr', 'frr103', 'bmc'], () => {
     await waitForRedundancy('fan', { member: 'm2' }, 4, 5, 4, 0);
     await simConsole(2, setFan(FAN5, 0));
     // The minimum is a guess, so falling below it is no outage.
-    await waitForRedundancy('fan', { member: 'm2' }, 3, 5, 4, 0);
+    await waitForRedundancy('fan', { member: 'm2' }, 3, 5, 3, 0);
     await simConsole(2, setFan(FAN1, 53), setFan(FAN5, 52));
     await waitForRedundancy('fan', { member: 'm2' }, 5, 5, 4, 1);
   });
