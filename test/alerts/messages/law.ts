@@ -1,5 +1,6 @@
 import type { DatedFinding } from '../../../src/checks/framework/finding.ts';
 import { faultsByName } from '../../../src/checks/index.ts';
+import { cutsOffNetwork } from '../../../src/model/probes/internet.ts';
 import type { Incident } from '../../../src/verdict/incidents/incidents.ts';
 import type { Message } from './alertmanager.ts';
 import { describeMessage, sentTo } from './play.ts';
@@ -70,6 +71,7 @@ function isCritical({ findings, losses }: Incident): boolean {
   return (
     lost.some(({ kind }) => kind === 'probe') ||
     lost.filter(({ kind }) => kind === 'instance').length > 1 ||
+    findings.some(cutsOffNetwork) ||
     findings.some((one) => hitsMany(one) || faultsByName.get(one.check)?.alert.severity === 'critical')
   );
 }
