@@ -73,19 +73,20 @@ async function countEvaluations(prometheus: Prometheus): Promise<number[]> {
 /** Returns when all targets have been scraped, and all rules have read the results of each other. */
 export async function startWith(jobs: readonly Job[], ruleFolders: readonly string[]): Promise<Prometheus> {
   const prometheus = await startPrometheus({
-    global: { evaluation_interval: '2s' },
+    global: { evaluation_interval: '5s' },
     rule_files: ruleFolders.map((folder) => `${withoutIntervals(folder)}/*.yml`),
-    scrape_configs: jobs.map((job) => ({ ...job, scrape_interval: '3s', scrape_timeout: '3s' })),
+    // A scrape has eight samples of each series, and several servers take theirs at once.
+    scrape_configs: jobs.map((job) => ({ ...job, scrape_interval: '10s', scrape_timeout: '10s' })),
   });
   onTestFinished(() => prometheus.stop());
   const isSettled = async () =>
     (await prometheus.query('count by (job) (sum_over_time(up[5m]) > 2)')).length === jobs.length;
-  await until(isSettled, { what: 'three scrapes of each job' });
+  await until(isSettled, { what: 'three scrapes of each job', timeoutMs: 180_000 });
   // Prometheus counts an evaluation when it starts, so the second one proves that the first has ended.
   const before = await countEvaluations(prometheus);
   const isEvaluated = async () =>
     (await countEvaluations(prometheus)).every((count, group) => count >= (before[group] ?? 0) + 2);
-  await until(isEvaluated, { what: 'each group of rules has read these scrapes' });
+  await until(isEvaluated, { what: 'each group of rules has read these scrapes', timeoutMs: 120_000 });
   return prometheus;
 }
 
