@@ -3,7 +3,12 @@ import type { FactsView } from '../../engine/insight.ts';
 import { type ClusterView, viewCluster } from '../../model/cluster-view.ts';
 import { isHealed, mayRunTwice } from '../../model/members/healing.ts';
 import { blockedDatabaseDisks } from '../../model/members/hosts.ts';
-import { daemonsByMember, powerByMember, showsSignsOfLife } from '../../model/members/index-of-members.ts';
+import {
+  daemonsByMember,
+  isIncusCluster,
+  powerByMember,
+  showsSignsOfLife,
+} from '../../model/members/index-of-members.ts';
 import { reportedPhase } from '../../model/members/maintenance.ts';
 import { oncePerView } from '../../model/once-per-view.ts';
 import { thingId, thingOf } from '../../model/things.ts';
@@ -134,7 +139,7 @@ function describeOffline(name: string, facts: FactsView): MemberFault {
 
 /** A daemon that times out may also have lost its network. */
 function describeDeadDaemon(name: string, facts: FactsView): Pick<Fault, 'text' | 'plural' | 'action'> {
-  const title = facts.reachability({ source: 'incus' }).length > 0 ? 'Incus' : 'LXD';
+  const title = isIncusCluster(facts) ? 'Incus' : 'LXD';
   const problem = daemonsByMember(facts).get(name)?.refuses ? 'down' : 'down or unreachable';
   return {
     text: `the ${title} daemon on ${name} is ${problem}`,

@@ -1,5 +1,6 @@
 import { withoutDefaultProject } from '../../checks/framework/lone-project.ts';
 import type { Instance } from '../../protocols/lxd/api.ts';
+import { keyOf } from '../../protocols/lxd/events/request.ts';
 import { listInstances } from '../../protocols/lxd/instance-list.ts';
 import { parseBoolean } from '../../protocols/lxd/limits.ts';
 import { MAX_PROBING_INSTANCES } from '../../sources/probes/facts.ts';
@@ -36,21 +37,19 @@ export async function suggestInstances(
   const firsts: Suggestion[] = [];
   const seconds: Suggestion[] = [];
   for (const ofNetwork of byNetwork.values()) {
-    const probing = ofNetwork.filter((instance) => known.has(nameOf(instance)));
+    const probing = ofNetwork.filter((instance) => known.has(keyOf(instance)));
     const first = probing[0] ?? ofNetwork[0];
     if (!first || probing.length > 1) continue;
-    if (probing.length === 0) firsts.push({ name: withoutDefaultProject(nameOf(first)) });
+    if (probing.length === 0) firsts.push({ name: withoutDefaultProject(keyOf(first)) });
     const others = ofNetwork.filter((instance) => instance !== first);
     // Each member has its own firewall.
     const second =
       others.find((other) => other.location !== first.location && other.type === 'container' && !isOci(other)) ??
       others[0];
-    if (second) seconds.push({ name: withoutDefaultProject(nameOf(second)), neighbour: probing.map(nameOf)[0] });
+    if (second) seconds.push({ name: withoutDefaultProject(keyOf(second)), neighbour: probing.map(keyOf)[0] });
   }
   return [...firsts, ...seconds].slice(0, MAX_PROBING_INSTANCES - known.size);
 }
-
-const nameOf = ({ name, project }: Instance): string => `${project}/${name}`;
 
 /** Undefined unless it has exactly one. */
 function networkOf({ expanded_devices: devices, project }: Instance, lxd: Discovery['lxd']): string | undefined {

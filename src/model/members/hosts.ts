@@ -3,7 +3,7 @@ import { type HostFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { type FilesystemFacts, type NodeFacts, nodeFacts, WRITABLE_DISK } from '../../sources/node/facts.ts';
 import { oncePerView } from '../once-per-view.ts';
 import { type Thing, thingOf } from '../things.ts';
-import { hostsByMember, membersByName } from './index-of-members.ts';
+import { hostsByMember, isIncusCluster, membersByName } from './index-of-members.ts';
 
 /** The last values of node_exporter by member: from the source `node`, or else relayed by the server. */
 export const nodesByMember = oncePerView((facts): ReadonlyMap<string, TargetFacts<NodeFacts>> => {
@@ -105,7 +105,7 @@ export const wasWritable = (node: TargetFacts<NodeFacts>, disk: FilesystemFacts,
 /** The file system that holds a member's database, if it is full or read-only. Undefined while the host doesn't answer. */
 export function blockedDatabaseDisk(facts: FactsView, member: string): FilesystemFacts | undefined {
   const node = nodesByMember(facts).get(member);
-  const folders = databaseFolders[facts.reachability({ source: 'incus' }).length > 0 ? 'incus' : 'lxd'];
+  const folders = databaseFolders[isIncusCluster(facts) ? 'incus' : 'lxd'];
   const [disk] = ((node?.up && node.facts.hostFilesystems) || [])
     .filter(({ mountpoint }) => mountpoint === '/' || folders.some((folder) => folder.startsWith(`${mountpoint}/`)))
     .sort((a, b) => b.mountpoint.length - a.mountpoint.length);

@@ -58,6 +58,9 @@ export const powerByMember = oncePerView(
     ),
 );
 
+/** By the source that reads the cluster. */
+export const isIncusCluster = (facts: FactsView): boolean => facts.reachability({ source: 'incus' }).length > 0;
+
 /** How the daemon of each member has responded, by member. */
 export const daemonsByMember = oncePerView(
   (facts): ReadonlyMap<string, TargetReachability> =>

@@ -19,9 +19,9 @@ export function originsOf<P extends SiteProbe>(probe: P, all: readonly P[]): rea
 }
 
 /** A cache can keep the name working for a long time. A name that failed before its origin has a fault of its own. */
-function findFailingOrigin<P extends SiteProbe>(probe: P, all: readonly P[]): P | undefined {
+function findFailingOrigin<P extends SiteProbe>(probe: P, origins: readonly P[]): P | undefined {
   if (probe.condition !== 'fails' || probe.failure?.step === 'resolve') return undefined;
-  return originsOf(probe, all).find(
+  return origins.find(
     ({ condition, passedAtMs = 0 }) =>
       (condition === 'fails' || condition === 'idle') &&
       (probe.passedAtMs ?? 0) > passedAtMs - timing.finding.probeLead,
@@ -39,9 +39,10 @@ function hasProbedTarget({ redirectTarget }: ProbeResult, all: readonly ProbeRes
  */
 export const linkSiteProbes = <P extends SiteProbe>(all: readonly P[]): readonly P[] =>
   all.map((probe) => {
-    const origin = findFailingOrigin(probe, all);
+    const origins = originsOf(probe, all);
+    const origin = findFailingOrigin(probe, origins);
     // The requests that a restart of the origin has cost don't count.
-    const bootEndMs = Math.max(0, ...originsOf(probe, all).map(bootEndOf));
+    const bootEndMs = Math.max(0, ...origins.map(bootEndOf));
     return {
       ...probe,
       ...(origin && { failingOrigin: origin, instances: origin.instances, condition: origin.condition }),

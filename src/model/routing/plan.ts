@@ -173,10 +173,11 @@ export const announcersByPrefix = oncePerView((facts): ReadonlyMap<string, reado
 /** Announcements of each instance, in the order of `knownInstances`. Undefined while the instances are unknown. */
 const announcementsOfInstances = oncePerView((facts): readonly (readonly Announcement[])[] | undefined => {
   const networks = networksByName(facts);
+  const speaker = speakerOf(facts);
   return knownInstances(facts)?.map((instance) => {
     // Projects without their own networks use the networks of the `default` project.
     const networkOf = (name: string) => networks.get(`${instance.project}/${name}`) ?? networks.get(`default/${name}`);
-    return announcementsOfInstance(instance, networkOf, speakerOf(facts));
+    return announcementsOfInstance(instance, networkOf, speaker);
   });
 });
 
