@@ -23,10 +23,10 @@ interface Step {
   readonly isRepair: boolean;
 }
 
-function schedule({ steps }: Scenario, from: number): readonly Step[] {
+export function schedule({ steps }: Scenario, from: number, extraSeconds = 0): readonly Step[] {
   let at = from;
   return steps.map(({ act, afterSeconds }, index) => {
-    if (index > 0) at += Math.min(afterSeconds, FAULT_SECONDS);
+    if (index > 0) at += Math.min(afterSeconds, FAULT_SECONDS) + (index === stepsOfFault(steps).length ? extraSeconds : 0);
     return { event: [at, act], isRepair: index >= stepsOfFault(steps).length };
   });
 }
