@@ -115,7 +115,6 @@ services:
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=${PROMETHEUS_RETENTION:-90d}
       # By default, a restart resolves alerts with a `for` of less than ten minutes, and they fire again later.
-      - --rules.alert.for-grace-period=1m
       - --web.listen-address=127.0.0.1:9090
       - --web.external-url=${PROMETHEUS_URL:-http://127.0.0.1:9090}
       - --web.route-prefix=/
@@ -130,7 +129,6 @@ services:
       - --config.file=/etc/prometheus/prometheus.yml
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=${PROMETHEUS_RETENTION:-90d}
-      - --rules.alert.for-grace-period=1m
       - --web.listen-address=127.0.0.1:9090
       - --web.external-url=${PROMETHEUS_URL:-http://127.0.0.1:9090}
       - --web.route-prefix=/
@@ -146,7 +144,6 @@ services:
       - --web.config.file=/etc/prometheus/logins/prometheus-web.yml
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=${PROMETHEUS_RETENTION:-90d}
-      - --rules.alert.for-grace-period=1m
       - --web.listen-address=127.0.0.1:9090
       - --web.external-url=${PROMETHEUS_URL:-http://127.0.0.1:9090}
       - --web.route-prefix=/
@@ -163,7 +160,6 @@ services:
       - --web.config.file=/etc/prometheus/logins/prometheus-web.yml
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=${PROMETHEUS_RETENTION:-90d}
-      - --rules.alert.for-grace-period=1m
       - --web.listen-address=127.0.0.1:9091
       # The URL of prometheus-a, so that both send identical alerts.
       - --web.external-url=${PROMETHEUS_URL:-http://127.0.0.1:9090}

@@ -21,7 +21,7 @@ route:
   # Groups alerts with a common cause, such as a failed PDU or disk shelf, in one notification. Alerts that are muted
   # separately get separate groups, or Alertmanager would send the end of alerts that it has never announced.
   group_by: [cluster, alertname, absent, maintenance]
-  group_wait: 30s # long enough to group the alerts about the OSDs of a member, and for the alerts that mute them to arrive
+  group_wait: 30s # long enough to group the alerts about the OSDs of a member
   group_interval: 5m
   repeat_interval: 12h
   routes:
@@ -40,11 +40,8 @@ route:
       receiver: weekly
       group_by: [cluster, week]
       repeat_interval: 5d # never, because the alert ends after four days
-    # These alerts only mute others.
+    # MemberInMaintenance is only for inhibition rules of your own.
     - matchers: [severity="none"]
-      receiver: nobody
-    # An outage, the alert of their cause or a maintenance covers these faults.
-    - matchers: [explained="true"]
       receiver: nobody
     - matchers: [severity="critical"]
       receiver: pager # the pager: `pager` (PagerDuty), `webhook`, or a receiver that is commented out below
@@ -86,23 +83,8 @@ route:
 #        times: [{ start_time: "08:00", end_time: "18:00" }]
 #        location: Europe/Berlin
 
-# rackwatch itself knows the causes of its findings. These rules are for alerts that have no finding. `equal` treats a missing
-# label as empty.
+# rackwatch doesn't fire an alert that another one explains. It only cannot know whether Prometheus already reports failing scrapes.
 inhibit_rules:
-  # While a member is down or in maintenance: a BMC of /probe, or a gateway, whose label `absent` names that member.
-  - source_matchers: [alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway"]
-    target_matchers: [alertname=~"BmcPoweredOff|OvnGatewayNotPreferred"]
-    equal: [cluster, absent]
-  # The absence of any member can cause these.
-  - source_matchers: [alertname=~"MemberInMaintenance|MemberOffline|MemberHealedAway"]
-    target_matchers:
-      - alertname=~"HaproxyServerDown|JoinIncomplete|LinkBusy|MemberLossNotSurvivable|OsdLossNotSurvivable|OvnGatewayNotPreferred|RackwatchReplicaDown"
-      - absent=""
-    equal: [cluster]
-  # No alerts about the cluster, or the end of a fault that was repaired before the outage would never be sent.
-  - source_matchers: [alertname="RackwatchDown"]
-    target_matchers: [alertname=~"RackwatchReplicaDown|RackwatchScrapesFailing"]
-    equal: [cluster]
   - source_matchers: [alertname="RackwatchDown"]
     target_matchers: [alertname="AlertingInterrupted", name="Prometheus"]
     equal: [cluster]

@@ -12,19 +12,9 @@ global:
 
 # Listed by name, because compat-ipmi-exporter.yml is only for migrations from ipmi_exporter.
 rule_files:
+  - rules/faults.yml
   - rules/rackwatch.yml
-  - rules/lxd.yml
-  - rules/ceph.yml
-  - rules/ovn.yml
-  - rules/frr.yml
-  - rules/bmc.yml
-  - rules/hosts.yml
-  - rules/dns.yml
-  - rules/unbound.yml
-  - rules/nsd.yml
-  - rules/haproxy.yml
-  - rules/switch.yml
-  - rules/insights.yml
+  - rules/bmc-probe.yml # only for the job bmc below
 
 # All Alertmanagers of the cluster. Each Prometheus sends alerts to all of them, and they deduplicate notifications.
 alerting:

@@ -5,26 +5,15 @@ global:
   scrape_interval: 15s
   scrape_timeout: 12s # rackwatch returns partial results 0.5 s before this timeout
   evaluation_interval: 15s
-  # Added to every alert. The inhibition rules in alertmanager.yml compare `cluster`, so use a different value for each
-  # cluster.
+  # Added to every alert. Alertmanager groups alerts by `cluster`, so use a different value for each cluster.
   external_labels:
     cluster: rack1
 
 # Do not use a pattern: it would also load compat-ipmi-exporter.yml, which only records the names of ipmi_exporter.
 rule_files:
+  - rules/faults.yml
   - rules/rackwatch.yml
-  - rules/lxd.yml
-  - rules/ceph.yml
-  - rules/ovn.yml
-  - rules/frr.yml
-  - rules/bmc.yml
-  - rules/hosts.yml
-  - rules/dns.yml
-  - rules/unbound.yml
-  - rules/nsd.yml
-  - rules/haproxy.yml
-  - rules/switch.yml
-  - rules/insights.yml
+  - rules/bmc-probe.yml # only for the job bmc below
 
 # All Alertmanagers of the cluster. Each Prometheus sends alerts to all of them, and they deduplicate notifications.
 alerting:
@@ -33,7 +22,7 @@ alerting:
         - targets: ["127.0.0.1:9093"]
 
 scrape_configs:
-  # All rackwatch replicas. The rules use the maximum of their values, and recognise these scrapes by the job's name.
+  # All rackwatch replicas. The rules choose between them.
   - job_name: rackwatch
     static_configs:
       - targets: ["127.0.0.1:9947"]

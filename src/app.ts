@@ -20,6 +20,7 @@ import { deriveForSources } from './model/derived.ts';
 import type { FailureImpact } from './model/redundancy/next-failure/next-failure.ts';
 import { freshSources } from './preflight/coverage.ts';
 import type { Preflight } from './preflight/preflight.ts';
+import type { LinkBases } from './telemetry/alert-links.ts';
 import type { ProcessErrors } from './telemetry/process-metrics.ts';
 import { Scraper, SELF_SOURCE } from './telemetry/scraper.ts';
 import { Evaluator } from './verdict/evaluator.ts';
@@ -59,6 +60,10 @@ export class App {
   readonly #updates: UpdateSchedule;
   readonly #scraper: Scraper;
 
+  readonly #readHealth = () => this.#scraper.readHealth();
+  #linksOf: (config: Config) => LinkBases = () => ({});
+  readonly #links = new WeakMap<Config, LinkBases>();
+
   constructor(options: AppOptions) {
     this.#options = options;
     this.#clock = options.clock ?? systemClock;
@@ -75,7 +80,7 @@ export class App {
     );
     this.#reloader = new Reloader(options, this.#clock, (config) => this.#apply(config));
     const { writesStateFile = false, log } = options;
-    const settings = evaluatorSettingsOf(options.config, options, this.delivery);
+    const settings = evaluatorSettingsOf(options.config, options, this.delivery, this.#readHealth);
     const defaultFolder = options.config.file && dirname(defaultStateFile(options.config.file));
     this.#evaluator = new Evaluator(settings, { log, writesStateFile, defaultFolder, clock: this.#clock });
     this.#pool = this.#openPool(options.config);
@@ -86,8 +91,15 @@ export class App {
       pool: () => this.#pool,
       now: () => this.#now(),
       exportsOnlyUsed: () => this.#config.only_used_metrics,
+      links: () => this.#links.getOrInsertComputed(this.#config, this.#linksOf),
       status: { isDemo: this.demo !== undefined, reload: this.#reloader.state, readErrors: options.processErrors },
     });
+  }
+
+  /** Completes the links in notifications, once the address of the web UI is known. */
+  linkWith(linksOf: (config: Config) => LinkBases): void {
+    this.#linksOf = linksOf;
+    this.#links.delete(this.#config);
   }
 
   get registry(): Scraper['registry'] {
@@ -251,7 +263,7 @@ export class App {
     for (const key of keysOfStart)
       if (config[key] !== this.#config[key]) this.log.warn(`the new ${key} takes effect at the next start`);
     this.#config = config;
-    this.#evaluator.configure(evaluatorSettingsOf(config, this.#options, this.delivery));
+    this.#evaluator.configure(evaluatorSettingsOf(config, this.#options, this.delivery, this.#readHealth));
     this.log.level = config.log.level;
     this.#oldPoolsClosed = Promise.all([this.#oldPoolsClosed, oldPool.retire(this.#pool)]);
     return this.#oldPoolsClosed;

@@ -97,7 +97,7 @@ const layers: Readonly<Record<string, readonly string[] | 'all earlier'>> = {
   preflight: ['engine', FACTS, 'model', 'checks'],
   verdict: ['engine', 'config', FACTS, 'model', 'insights', 'checks', 'preflight', 'usage', 'archive'],
   report: ['engine', FACTS, 'model', 'checks', 'usage', 'archive', 'verdict'],
-  telemetry: ['version.ts', 'engine', 'insights', 'checks', 'preflight', 'verdict'],
+  telemetry: ['version.ts', 'engine', 'model/watching', 'insights', 'checks', 'rules', 'preflight', 'verdict'],
   delivery: ['engine', 'protocols/prometheus', 'config', 'model'],
   'app.ts': ['engine', 'config', 'model', 'delivery', 'insights', 'checks', 'preflight', 'verdict', 'telemetry'],
   ui: [

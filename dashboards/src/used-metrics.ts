@@ -1,8 +1,6 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { parse } from 'yaml';
-import type { RuleGroup } from '../../src/rules/rule.ts';
+import { ipmiExporterRecordings } from '../../src/rules/compat-ipmi-exporter.ts';
+import { renderRules } from '../../src/rules/render.ts';
 import { withMatcher } from '../../src/rules/scope.ts';
-import { root } from '../../tools/docs/generated-files.ts';
 
 /* Finds the metrics that the shipped dashboards and rules read, for the setting `only_used_metrics`. */
 
@@ -40,10 +38,10 @@ export const listDashboardMetrics = (dashboards: object): readonly string[] =>
 
 /** The expressions, and the selectors in the queries that the texts of alerts run. */
 function listRuleQueries(): readonly string[] {
-  const readGroups = (file: string) => (parse(readFileSync(file, 'utf8')) as { groups: readonly RuleGroup[] }).groups;
-  const rules = readdirSync(`${root}alerts/rules`)
-    .flatMap((file) => readGroups(`${root}alerts/rules/${file}`))
-    .flatMap((group) => group.rules);
+  const rules = [
+    ...renderRules(),
+    ...ipmiExporterRecordings.groups.flatMap((group) => group.rules.map(({ rule }) => rule)),
+  ];
   const texts = rules.flatMap(({ annotations = {} }) => Object.values(annotations));
   return [
     ...rules.map(({ expr }) => expr),

@@ -83,8 +83,7 @@ import { expectationFaults } from './watching/expectations.ts';
 import { outage } from './watching/outage.ts';
 import { explainByOutdated } from './watching/outdated-settings.ts';
 import { processFaults } from './watching/process.ts';
-import { defineLabelConflict, rackwatchTooOld } from './watching/rule-inputs.ts';
-import { scrapeFaults } from './watching/scrapes.ts';
+import { defineLabelConflict, scrapeFaults } from './watching/scrapes.ts';
 import { silentDeviceFaults } from './watching/silent-devices.ts';
 import { silentSourceFaults } from './watching/silent-sources.ts';
 
@@ -157,7 +156,6 @@ const listed: readonly FaultDefinition[] = [
   ...expectationFaults,
   outage,
   ...scrapeFaults,
-  rackwatchTooOld,
   ...processFaults,
   ...alertingFaults,
   ...electionFaults,
@@ -166,7 +164,7 @@ const listed: readonly FaultDefinition[] = [
   ...probeFaults,
 ];
 
-/** All faults, in the order of their checks and of their alerts in a file. Redundancy and probes read the other findings. */
+/** All faults, in the order of their checks and of their rules. Redundancy and probes read the other findings. */
 export const faults: readonly FaultDefinition[] = [...listed, defineLabelConflict(listed)];
 
 export const counters = faults.map(({ check }) => check?.counter).filter((counter) => counter !== undefined);

@@ -133,7 +133,7 @@ const definitions = {
   rules: {
     help: 'print the alert rules for Prometheus, the Prometheus operator or a mixin',
     extraHelp:
-      'With --config, it uses the thresholds from that file, and omits the rules for sources that you have not configured.',
+      'rackwatch applies thresholds and delays itself. --config only adds your links, and omits the rules for /probe if you have no fleet.',
     optionNames: ['config', 'format', 'cluster-label', 'runbooks', 'dashboards'],
   },
   rehearse: {
@@ -142,12 +142,6 @@ const definitions = {
     failureCondition: 'a notification failed or was not sent',
     optionNames: ['config', 'alertmanager', 'member', 'cluster'],
     argument: { name: 'ALERT' },
-  },
-  'upgrade-check': {
-    help: 'compare the running Prometheus and Alertmanager with this release, and print the lines to change',
-    extraHelp: 'It reads rules, targets, routes, inhibition rules and silences, and changes nothing.',
-    failureCondition: 'you need to change a line, or Prometheus or Alertmanager does not respond',
-    optionNames: ['config', 'prometheus', 'alertmanager'],
   },
   completion: {
     help: 'print the completion script for a shell',
@@ -170,6 +164,6 @@ export const commandGroups: readonly { readonly title: string; readonly names: r
   { title: 'Get started', names: ['demo', 'init', 'serve', 'doctor'] },
   { title: 'Day to day', names: ['status', 'report', 'accept', 'preflight'] },
   { title: 'Notifications and dashboards', names: ['configure', 'rehearse', 'rules'] },
-  { title: 'Maintain the setup', names: ['check', 'trust', 'upgrade-check', 'dump'] },
+  { title: 'Maintain the setup', names: ['check', 'trust', 'dump'] },
   { title: 'About rackwatch', names: ['help', 'manual', 'completion', 'version'] },
 ];

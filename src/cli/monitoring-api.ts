@@ -1,7 +1,7 @@
 import { tryReadText } from '../config/configured-file.ts';
 import { loadConfig } from '../config/load.ts';
 import { loadLinkOptions, localOptions } from '../config/monitoring-access.ts';
-import { LOCAL_ALERTMANAGER, LOCAL_PROMETHEUS } from '../config/notify.ts';
+import { LOCAL_ALERTMANAGER } from '../config/notify.ts';
 import type { Config } from '../config/schema.ts';
 import { stripBrackets } from '../engine/brackets.ts';
 import { insights } from '../insights/index.ts';
@@ -34,9 +34,7 @@ export function tryLoadConfig(options: CliOptions): OptionalConfig {
   }
 }
 
-const localAddresses = { alertmanager: LOCAL_ALERTMANAGER, prometheus: LOCAL_PROMETHEUS };
-
-/** These commands read all rules and targets of a Prometheus, which may have many other jobs. */
+/** Alertmanager may also have the alerts of many other clusters. */
 const maxBodyBytes = 256 * 1024 * 1024;
 
 const isOnThisHost = (url: string): boolean => isLoopback(stripBrackets(URL.parse(url)?.hostname ?? ''));
@@ -45,17 +43,14 @@ const isOnThisHost = (url: string): boolean => isLoopback(stripBrackets(URL.pars
  * Uses the address of the flag, of `links`, or of this host, in that order. The login and the TLS settings of `links`
  * only go to the address in `links`. The generated login also goes to loopback.
  */
-export function openMonitoringApi(
-  program: keyof typeof localAddresses,
-  options: CliOptions,
-  { config, problem }: OptionalConfig,
-): JsonApi {
-  const [flag, link] = [options[program], config?.links[program]];
-  const local = config && localOptions(config, program);
+export function openAlertmanager({ alertmanager: flag }: CliOptions, { config, problem }: OptionalConfig): JsonApi {
+  const link = config?.links.alertmanager;
+  const local = config && localOptions(config, 'alertmanager');
   if (flag !== undefined) return new JsonApi({ url: flag, maxBodyBytes, ...(isOnThisHost(flag) && local) });
-  if (config && link) return new JsonApi({ url: link, maxBodyBytes, ...loadLinkOptions(config, program) });
-  const url = localAddresses[program];
+  if (config && link) return new JsonApi({ url: link, maxBodyBytes, ...loadLinkOptions(config, 'alertmanager') });
   if (problem)
-    process.stderr.write(`rackwatch: ${problem}, so links.${program} and its login are not known. Trying ${url}.\n`);
-  return new JsonApi({ url, maxBodyBytes, ...local });
+    process.stderr.write(
+      `rackwatch: ${problem}, so links.alertmanager and its login are not known. Trying ${LOCAL_ALERTMANAGER}.\n`,
+    );
+  return new JsonApi({ url: LOCAL_ALERTMANAGER, maxBodyBytes, ...local });
 }

@@ -90,12 +90,8 @@ export const options = {
     value: 'NAME',
     help: 'label that identifies a cluster; cluster by default',
   },
-  runbooks: { value: 'URL', help: 'base URL of the runbooks' },
-  dashboards: { value: 'URL', help: 'Grafana base URL' },
-  prometheus: {
-    value: 'URL',
-    help: 'Prometheus URL; by default links.prometheus, or http://127.0.0.1:9090 if that is not set',
-  },
+  runbooks: { value: 'URL', help: 'base URL of the runbooks, for the alerts that Prometheus judges' },
+  dashboards: { value: 'URL', help: 'Grafana base URL, for the same alerts' },
   alertmanager: {
     value: 'URL',
     help: 'Alertmanager URL; by default links.alertmanager, or http://127.0.0.1:9093 if that is not set',

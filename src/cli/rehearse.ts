@@ -1,11 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { type FaultDefinition, hasAlert } from '../checks/framework/definition.ts';
+import { faults } from '../checks/index.ts';
 import { suggest } from '../config/messages.ts';
-import { renderRules } from '../rules/render.ts';
-import type { Rule } from '../rules/rule.ts';
+import { dashboardOf } from '../rules/dashboards.ts';
+import { ownLabel } from '../rules/faults.ts';
 import { formatLocalTime } from '../telemetry/local-time.ts';
-import { ownLabel, REHEARSAL_CLUSTER } from './configure/additions.ts';
-import { openMonitoringApi, tryLoadConfig } from './monitoring-api.ts';
+import { REHEARSAL_CLUSTER } from './configure/additions.ts';
+import { openAlertmanager, tryLoadConfig } from './monitoring-api.ts';
 import type { CliOptions } from './options.ts';
 import { printable } from './printable.ts';
 import { type Alert, Alertmanager } from './rehearse/alertmanager.ts';
@@ -15,13 +17,13 @@ const POLL_MS = 500;
 
 /** Sends an alert and its recovery through Alertmanager; returns 1 unless each receiver has provably accepted both. */
 export async function rehearse(options: CliOptions, name: string): Promise<number> {
-  const alertmanager = new Alertmanager(openMonitoringApi('alertmanager', options, tryLoadConfig(options)));
+  const alertmanager = new Alertmanager(openAlertmanager(options, tryLoadConfig(options)));
   return sendAndResolve(alertmanager, options, name).finally(() => alertmanager.close());
 }
 
 async function sendAndResolve(alertmanager: Alertmanager, options: CliOptions, name: string): Promise<number> {
   const id = randomUUID();
-  const alert = createAlert(findRule(name), options, id);
+  const alert = createAlert(findFault(name), options, id);
   const sendWithExpiryIn = (milliseconds: number) =>
     alertmanager.send({
       ...alert,
@@ -50,30 +52,33 @@ async function sendAndResolve(alertmanager: Alertmanager, options: CliOptions, n
   return (await awaitResults(alertmanager, id, createProofs(resolving, integrations, beforeRecovery))) ? 0 : 1;
 }
 
-function findRule(name: string): Rule {
-  const alerts = renderRules().filter(({ alert }) => alert !== undefined);
-  const rule = alerts.find(({ alert }) => alert === name);
-  if (rule) return rule;
-  const names = alerts.map(({ alert = '' }) => alert);
+function findFault(name: string): FaultDefinition {
+  const alerts = faults.filter(hasAlert);
+  const fault = alerts.find((candidate) => candidate.name === name);
+  if (fault) return fault;
+  const names = alerts.map((candidate) => candidate.name);
   throw new Error(`there is no alert ${name}${suggest(name, names)}`);
 }
 
 /**
- * Copies the rule's static labels for routing. With the default `cluster`, the test alert neither inhibits real
+ * Has the labels by which the alert is routed. With the default `cluster`, the test alert neither inhibits real
  * alerts nor is grouped with them.
  */
 function createAlert(
-  rule: Rule,
+  fault: FaultDefinition,
   { cluster = REHEARSAL_CLUSTER, member }: CliOptions,
   id: string,
 ): Omit<Alert, 'endsAt'> {
-  const { alert = '', annotations = {}, labels = {} } = rule;
-  const ruleLabels = Object.entries(labels).filter(([, value]) => !value.includes('{{'));
+  const alert = fault.name;
+  const { component, labels, severity } = fault.alert;
+  const { panel, uid } = dashboardOf(fault);
   return {
     startsAt: new Date().toISOString(),
     labels: {
-      ...Object.fromEntries(ruleLabels),
-      ...(alert === 'Outage' && { severity: 'critical', outage: id }),
+      severity,
+      component,
+      ...(labels?.maintenance && { maintenance: labels.maintenance }),
+      ...(alert === 'Outage' && { outage: id }),
       ...ownLabel,
       alertname: alert,
       cluster,
@@ -84,7 +89,8 @@ function createAlert(
       summary: `Rehearsal of ${alert}${member ? ` (${member})` : ''}`,
       description: 'This is a test by `rackwatch rehearse`. Nothing is wrong.',
       runbook_url: `/runbooks/${alert}.md`,
-      ...Object.fromEntries(Object.entries(annotations).filter(([name]) => /^dashboard_/.test(name))),
+      dashboard_url: `/d/${uid}`,
+      ...(panel && { dashboard_panel: panel }),
     },
   };
 }

@@ -28,7 +28,6 @@ const loaders: Readonly<Record<CommandCall['name'], () => Promise<CommandHandler
   rules: async () => (await import('./rules.ts')).rules,
   status: async () => (await import('./status.ts')).status,
   trust: async () => (await import('./trust.ts')).trust,
-  'upgrade-check': async () => (await import('./upgrade-check.ts')).upgradeCheck,
   version: async () => showVersion,
 };
 

@@ -20,6 +20,7 @@ import { UncaughtErrorHandler } from '../telemetry/uncaught-errors.ts';
 import { version } from '../version.ts';
 import { compareRunningFiles } from './configure/running-files.ts';
 import './libraries.ts';
+import { describeSite } from './configure/site.ts';
 import { splitAddress } from './listen-address.ts';
 import { openApp, pickSourcesAndStateFile } from './open-app.ts';
 import { isExposed, refuseOpenPort } from './open-port.ts';
@@ -123,6 +124,11 @@ export async function listenOn(app: App, address: string, config: Config): Promi
     await app.close();
     throw new Error(`cannot listen on ${address}`, { cause: error });
   }
+  const listen = `${address.replace(/:\d+$/, '')}:${(server.server.address() as AddressInfo).port}`;
+  app.linkWith((current) => {
+    const { grafanaUrl, url } = describeSite({ ...current, listen });
+    return { url, grafanaUrl, cluster: current.links.cluster, sources: current.sources };
+  });
   void watchDelivery(app, closing.signal);
   void readOnOwnClock(app, closing.signal);
   return server;

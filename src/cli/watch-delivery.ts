@@ -6,12 +6,11 @@ import type { AlertmanagerLink } from '../delivery/alertmanager.ts';
 import { MAX_SCRAPE_GAP_MS } from '../delivery/watcher.ts';
 import { delay } from '../engine/clock.ts';
 import { describeError } from '../engine/errors.ts';
-import { durationMsOf } from '../engine/units.ts';
+import { ownLabel } from '../rules/faults.ts';
 import { formatEndReason } from '../telemetry/end-reason.ts';
 import { formatLocalTime } from '../telemetry/local-time.ts';
 import type { EndReason } from '../verdict/end-reasons.ts';
 import { findingsOf } from '../verdict/incidents/verdict.ts';
-import { ownLabel } from './configure/additions.ts';
 import { describeSite, type Site } from './configure/site.ts';
 
 const INTERVAL_MS = 20_000;
@@ -57,7 +56,7 @@ export class ScrapeWarning {
     const { link, state } = delivery;
     if (!link || !state || state.scrapes === 'waiting') return;
     if (!this.#hasTakenOver) await this.#takeOver(link);
-    const delayMs = durationMsOf(createLimits(config.limits).delayOf(name) ?? alert.for?.[0] ?? '');
+    const delayMs = createLimits(config.limits).delayMsOf(name);
     const outageMs = state.scrapes === 'missing' ? this.#measureOutage() : undefined;
     const isDue = outageMs !== undefined && (outageMs >= delayMs || this.#posted !== undefined);
     if (isDue) this.#posted ??= { sinceMs: nowMs - outageMs, site: describeSite(config) };

@@ -2,8 +2,12 @@
 export interface FaultSummary {
   readonly name: string;
   readonly hasCheck: boolean;
-  /** Whether its alert reports the findings of other faults. */
-  readonly hasCause: boolean;
+  /** For a fault without a check: the check whose findings its alert sums up. */
+  readonly judgedAs?: string;
+  /** Prometheus judges it, so `limits` does not apply. */
+  readonly isRule?: true;
+  /** It has no alert, and so no delay. */
+  readonly isOnlyFinding?: true;
   readonly isRequiredBecause?: string;
   readonly limits: readonly LimitSummary[];
 }

@@ -1,6 +1,5 @@
 import * as z from 'zod';
 import type { LimitSettings } from '../checks/framework/limits.ts';
-import { durationMsOf, prometheusDuration } from '../engine/units.ts';
 import { durationText } from './duration.ts';
 import type { FaultSummary, LimitSummary } from './fault-summary.ts';
 import { faultTable } from './fault-table.ts';
@@ -34,21 +33,14 @@ function thresholdOf(fault: FaultSummary, { defaultValue, help, key, kind }: Lim
   return value.default(defaultValue).describe(help);
 }
 
-/** A delay is written into the rules, where Prometheus requires whole numbers and each unit once, the largest first. */
-const delay = durationText
-  .transform((text) =>
-    /^(\d+y)?(\d+w)?(\d+d)?(\d+h)?(\d+m)?(\d+s)?(\d+ms)?$/.test(text)
-      ? text
-      : prometheusDuration(durationMsOf(text)) || '0s',
-  )
-  .optional();
+const delay = durationText.optional();
 
 function createSchema() {
   const keys: Record<string, z.ZodType<LimitSettings[string]>> = {};
-  for (const fault of faultTable) for (const limit of fault.limits) keys[limit.key] = thresholdOf(fault, limit);
-  for (const fault of faultTable)
-    keys[fault.name] ??= fault.isRequiredBecause ? neverOff(fault).optional() : optionalOff;
-  for (const { name } of faultTable) keys[`${name}.for`] = delay;
+  const judged = faultTable.filter(({ isRule }) => !isRule);
+  for (const fault of judged) for (const limit of fault.limits) keys[limit.key] = thresholdOf(fault, limit);
+  for (const fault of judged) keys[fault.name] ??= fault.isRequiredBecause ? neverOff(fault).optional() : optionalOff;
+  for (const { isOnlyFinding, name } of judged) if (!isOnlyFinding) keys[`${name}.for`] = delay;
   return z.strictObject(keys);
 }
 
@@ -56,11 +48,10 @@ const defaults = Object.fromEntries(
   faultTable.flatMap(({ limits }) => limits).map(({ defaultValue, key }) => [key, defaultValue]),
 );
 
-/** Schema of `limits:`. `rackwatch rules --config` writes the same values into the alert rules. */
 export const limitsConfig: z.ZodType<LimitSettings> = z
   .lazy(createSchema)
   // Unlike `prefault`, this neither builds nor runs the schema if the file has no limits.
   .default(defaults)
   .describe(
-    'Thresholds and delays, by the name of the alert. The threshold of a check applies to the web UI, `preflight` and its alert after a reload. Other thresholds, and delays, are written into the rules. `ALERT.for: 10m` sets how long a fault must last before any one alert fires. `ALERT: false` [switches a fault off](../../docs/guides/silencing.md#switch-a-fault-off).',
+    'Thresholds and delays, by the name of the alert. They apply to the web UI, `preflight` and the alerts after a reload. `ALERT.for: 10m` sets how long a fault must last before any one alert fires. `ALERT: false` [switches a fault off](../../docs/guides/silencing.md#switch-a-fault-off).',
   );

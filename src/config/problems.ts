@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { faultTable } from './fault-table.ts';
 import { closestMatch, describeIssue } from './messages.ts';
 import { keysAt } from './schema-paths.ts';
 import { firstLine, parseYaml, type YamlFile } from './yaml-file.ts';
@@ -82,8 +83,13 @@ const removedKeys = new Map([
   ['expectations.forget_after', 'a missing thing is now reported until it returns, is replaced or is accepted'],
 ]);
 
+const JUDGED_BY_PROMETHEUS =
+  'Prometheus judges this alert. Change its rule in rackwatch.yml, or silence it in Alertmanager';
+
 function unknownKeyProblem(path: readonly string[], key: string, known: readonly string[]): Problem {
-  const reason = removedKeys.get([...path, key].join('.'));
+  const isOfRule =
+    path.join() === 'limits' && faultTable.some(({ isRule, name }) => isRule && name === key.split('.')[0]);
+  const reason = isOfRule ? JUDGED_BY_PROMETHEUS : removedKeys.get([...path, key].join('.'));
   if (reason) return { path: [...path, key], message: `remove this key: ${reason}`, atKey: true };
   const suggestion = closestMatch(key, known);
   const message = suggestion === undefined ? 'unknown key' : `unknown key: did you mean ${suggestion}?`;

@@ -1,12 +1,11 @@
 import { play, type ScenarioRun } from './scenario.ts';
-import { findScenario, judgedByPrometheus, mainScenarios, scenarioGroups } from './scenarios/index.ts';
+import { findScenario, mainScenarios, scenarioGroups } from './scenarios/index.ts';
 import type { RackState } from './state.ts';
 
 /** Plays one scenario at a time on the simulated cluster. */
 export class ScenarioRunner {
   readonly mainScenarios = mainScenarios;
   readonly scenarioGroups = scenarioGroups;
-  readonly judgedByPrometheus = judgedByPrometheus;
   readonly #state: RackState;
   readonly #log: (message: string) => void;
   #latestRun: ScenarioRun | undefined;

@@ -6,8 +6,6 @@ export interface DemoControls {
     readonly title: string;
     readonly scenarios: readonly { readonly name: string; readonly help: string }[];
   }[];
-  /** The names of the scenarios whose fault has an alert, but no finding. */
-  readonly judgedByPrometheus?: ReadonlySet<string>;
   /** The running or most recent scenario, with its log. Undefined after a reset. */
   readonly latestRun:
     | {

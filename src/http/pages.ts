@@ -77,6 +77,8 @@ export function pageRoutes(server: FastifyInstance, app: App, requiresLogin: () 
     const html = await readRunbook(name);
     return sendPage(request, reply, renderPage(visitOf(request), html === undefined ? undefined : runbook(name, html)));
   });
+  // The rules of 0.9 fire this alert with a later release, and link to this page.
+  server.get('/runbooks/RackwatchTooOld.md', (_request, reply) => reply.redirect('RackwatchRulesOutdated'));
   server.get('/runbooks', (_request, reply) => reply.redirect('runbooks/README'));
   server.register(assetRoute);
   liveRoute(server, app.log, {

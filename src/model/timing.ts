@@ -1,4 +1,4 @@
-import { HOUR_MS, MINUTE_MS, WEEK_MS } from '../engine/units.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, WEEK_MS } from '../engine/units.ts';
 
 /*
  * The delays that decide when a notification is sent, in milliseconds. Each has one purpose, even if another one has the
@@ -58,34 +58,34 @@ export const timing = {
     serviceGrace: 2 * MINUTE_MS,
     /** After a blackout, servers that are still away belong to it for this time. Servers that get power together boot at different speeds. */
     clusterBoot: 5 * MINUTE_MS,
-    /** Longest wait of a check during which its alert is held back for the outage. It is the shortest `for`, so no alert comes late. */
+    /** Longest wait of a check during which its alert is held back for the outage. It is the shortest delay of an alert, so no alert comes late. */
     maxHoldBack: MINUTE_MS,
     /** A new title of an outage must last this long. The sources see a repair one by one, and the closing message should keep the title. */
     titleChange: 3 * MINUTE_MS,
     /** An outage stays open this long after its last trigger. A fault that returns within a few scrapes then sends no second page. */
     keepFiringFor: 90 * SECOND_MS,
-    /** Scrapes get an outage for this time after its last trigger. Even at an interval of two minutes, one of them then has its end. */
-    exposeEnded: 135 * SECOND_MS,
+    /** The alert of an outage fires for this time after its last trigger. Even at an interval of two minutes, one scrape then has its end. */
+    exposeEnded: 3 * MINUTE_MS,
     /** A server's outage ends at the latest this long after its return. Ceph, OVN and BGP take it back in this time. */
     serverRecovery: 3 * MINUTE_MS,
-    /** An ended outage is remembered for this time. It outlasts the alert, whose id must not become an alias of another outage. */
+    /** An ended outage is remembered for this time. It outlasts the alert, also across a short restart. */
     keepResolved: 5 * MINUTE_MS,
   },
   alert: {
-    /** `for` ends at least this long after the wait of a check. That leaves time for the read that confirms the fault, and for its scrape. */
+    /** The delay of an alert ends at least this long after the wait of a check. That leaves time for the read that confirms the fault. */
     confirmingRead: 30 * SECOND_MS,
-    /** With rare reads, an alert with a shorter `for` needs a second read. Otherwise, a single read would outlast its `for`. */
+    /** With rare reads, an alert with a shorter delay needs a second read. Otherwise, a single read would outlast its delay. */
     slowReadLimit: 2 * MINUTE_MS,
+    /** An alert fires this much before its delay is over. A scrape that is a few milliseconds early must not cost a whole interval. */
+    jitter: SECOND_MS,
     /** An alert stays explained this long after the reason has gone. Effects end a little later than their causes. */
     keepInhibited: 90 * SECOND_MS,
-    /** The same for an alert with PromQL whose finding has ended. Its expression can stay true for minutes. */
-    keepInhibitedWithoutFinding: 5 * MINUTE_MS,
-    /** The reason why an alert has ended is exposed for this time. It outlasts `keep_firing_for` and a scrape, and a restart's wait. */
-    keepResolved: 5 * MINUTE_MS,
-    /** The start and end of a fault are exposed this long after its end. An alert with PromQL can close minutes after its finding. */
-    keepPeriod: 15 * MINUTE_MS,
-    /** An acceptance silences an alert this long after its finding has ended. Rules that count events look back for up to an hour. */
-    keepSilenced: HOUR_MS,
+    /** An alert fires this long after its fault has ended. A fault that flaps then sends no second message, and a scrape gets the reason. */
+    keepFiring: 3 * MINUTE_MS,
+    /** The texts of a firing alert are renewed after this time. Each new text is a new series in Prometheus. */
+    keepTexts: 10 * MINUTE_MS,
+    /** The rules keep an alert for this time while rackwatch is down. A start within this time continues the alert. */
+    keepWhileDown: DAY_MS,
   },
   startup: {
     /** Longest wait of outages for the first read of all targets. A target that nobody scrapes may never be read. */
@@ -104,17 +104,5 @@ export const timing = {
     endAfterHealthy: HOUR_MS,
     /** Longest planned work. A typing error in its end must not silence anything for months. */
     maxWork: WEEK_MS,
-  },
-  rules: {
-    /** `keep_firing_for` of the alert Outage. It is short, because the recording rules keep an outage while rackwatch is down. */
-    keepOutageFiring: MINUTE_MS,
-    /** `keep_firing_for` of an alert with findings. A fault that flaps, or a few failed scrapes, then send no second message. */
-    keepFindingFiring: 3 * MINUTE_MS,
-    /** `keep_firing_for` of an alert with PromQL. It is longer, because no check smooths its expression. */
-    keepPromqlFiring: 5 * MINUTE_MS,
-    /** How far the rules look back for the last scrapes of an absent rackwatch. It covers two scrapes at the longest interval. */
-    keepDuringRestart: 5 * MINUTE_MS,
-    /** How far a closing alert looks back for its last series. It is shorter than `keep_firing_for`, so it cannot revive an ended alert. */
-    closing: 150 * SECOND_MS,
   },
 } as const;

@@ -1,7 +1,6 @@
-import { recorded } from '../checks/framework/recordings.ts';
-import type { RecordingFile } from './files.ts';
+import { type RuleFile, recorded } from './rule.ts';
 
-export const ipmiExporterRecordings: RecordingFile = {
+export const ipmiExporterRecordings: RuleFile = {
   name: 'compat-ipmi-exporter',
   comment: [
     'Metrics with the names of prometheus-ipmi-exporter, for a migration. Only load this file while dashboards or',
@@ -13,7 +12,7 @@ export const ipmiExporterRecordings: RecordingFile = {
   groups: [
     {
       name: 'compat-ipmi-exporter',
-      recordings: [
+      rules: [
         recorded('ipmi_up', 'label_replace(bmc_up, "collector", "ipmi", "", "")'),
         recorded(
           'ipmi_bmc_info',

@@ -11,7 +11,6 @@ export interface Rule {
 
 export interface RuleGroup {
   readonly name: string;
-  readonly interval?: string;
   readonly rules: readonly Rule[];
 }
 
@@ -25,8 +24,6 @@ export interface CommentedRule {
 
 export interface CommentedGroup {
   readonly name: string;
-  readonly comment?: readonly string[];
-  readonly interval?: string;
   readonly rules: readonly CommentedRule[];
 }
 
@@ -36,6 +33,14 @@ export interface RuleFile {
   readonly comment: readonly string[];
   readonly groups: readonly CommentedGroup[];
 }
+
+/** @param expr one line, or several that are joined with spaces */
+export const recorded = (
+  record: string,
+  expr: string | readonly string[],
+  comment: readonly string[] = [],
+  labels?: Rule['labels'],
+): CommentedRule => ({ comment, rule: { record, expr: [expr].flat().join('\n'), ...(labels && { labels }) } });
 
 export const mapRules = (file: RuleFile, change: (rule: CommentedRule) => CommentedRule): RuleFile => ({
   ...file,
@@ -61,8 +66,7 @@ const foldRule = ({ annotations, ...rule }: Rule): Rule => ({
 
 /** The groups of a file, as they result from parsing its YAML. */
 export const groupsOf = ({ groups }: RuleFile): readonly RuleGroup[] =>
-  groups.map(({ interval, name, rules }) => ({
+  groups.map(({ name, rules }) => ({
     name,
-    ...(interval && { interval }),
     rules: rules.map(({ rule }) => foldRule(rule)),
   }));

@@ -34,29 +34,26 @@ const toComment = (text: string): string => `# ${text.replaceAll(UNPRINTABLE, ' 
 
 const commentLines = (comment: Lines = []): Lines => comment.map(toComment);
 
+/** Lists are not indented, as in the output of Kubernetes, which saves a tenth of the size. */
 function groupsLines(files: readonly RuleFile[]): Lines {
-  if (files.every(({ groups }) => groups.length === 0)) return ['groups: []'];
   const lines = files.flatMap((file, index) => {
     const annotationLines = createAnnotationWriter(file);
     const groups = file.groups.flatMap((group) => groupLines(group, annotationLines));
     return [...(index > 0 ? [''] : []), ...commentLines(file.comment), ...groups];
   });
-  return ['groups:', ...indent(lines)];
+  return ['groups:', ...lines];
 }
 
-function groupLines({ comment, interval, name, rules }: CommentedGroup, annotationLines: EntryWriter): Lines {
-  const lines = rules.flatMap((rule, index) => [
-    ...(index > 0 && rule.rule.alert ? [''] : []),
-    ...ruleLines(rule, annotationLines),
-  ]);
-  const fields = [...(interval ? [`interval: ${interval}`] : []), lines.length > 0 ? 'rules:' : 'rules: []'];
-  return [...commentLines(comment), `- name: ${name}`, ...indent([...fields, ...indent(lines)])];
+type Texts = Readonly<Record<string, string>>;
+type AnnotationWriter = (annotations: Texts) => Lines;
+
+function groupLines({ name, rules }: CommentedGroup, annotationLines: AnnotationWriter): Lines {
+  const lines = rules.flatMap((rule, index) => [...(index > 0 ? [''] : []), ...ruleLines(rule, annotationLines)]);
+  return ['', `- name: ${name}`, ...indent(['rules:', ...lines])];
 }
 
-function ruleLines({ comment, notes = {}, rule }: CommentedRule, annotationLines: EntryWriter): Lines {
+function ruleLines({ comment, notes = {}, rule }: CommentedRule, annotationLines: AnnotationWriter): Lines {
   const { alert, annotations, labels, record, ...fields } = rule;
-  const write = (entries: object, writer: EntryWriter) =>
-    Object.entries(entries).flatMap(([key, value]) => writer(key, value, notes[key]));
   // Between braces, a comma or a bracket would end an unquoted value.
   const labelEntries = Object.entries(labels ?? {}).map(
     ([name, value]) => `${name}: ${/^[\w-]+$/.test(value) ? scalar(value) : quote(value)}`,
@@ -65,49 +62,34 @@ function ruleLines({ comment, notes = {}, rule }: CommentedRule, annotationLines
     ...commentLines(comment),
     alert ? `- alert: ${alert}` : `- record: ${record}`,
     ...indent([
-      ...write(fields, (key, value, note) => scalarLines(`${key}:`, value, note)),
-      ...(labels ? [`labels: { ${labelEntries.join(', ')} }`] : []),
-      ...(annotations ? ['annotations:', ...indent(write(annotations, annotationLines))] : []),
+      ...Object.entries(fields).flatMap(([key, value]) => scalarLines(`${key}:`, value, notes[key])),
+      ...(labels ? [`labels: {${labelEntries.join(', ')}}`] : []),
+      ...(annotations ? annotationLines(annotations) : []),
     ]),
   ];
 }
 
-type EntryWriter = (key: string, value: string, note?: string) => Lines;
-
-/** The annotations that several alerts can have in common, with the comment for their first use in a file. */
-const sharedAnnotations: ReadonlyMap<string, string> = new Map([
-  [
-    'verdict',
-    "The state of the alert's cluster and its causes, as on the overview. Notifications start with this text.",
-  ],
-  ['last_seen', 'The last minute in which the condition was true, in UTC.'],
-  ['last_seen_local', 'The same in the time zone of rackwatch.'],
-  ['fault_period', 'When the fault began and ended.'],
-  ['end_reason', 'Why the alert has ended, for its closing message.'],
-]);
-
 /**
- * Writes a shared annotation once, with an anchor, and later as an alias.
- *
- * - Aliases of single texts work in every parser. Merge keys (`<<`) are not part of YAML 1.2.
- * - Each file has its own anchors, even if several are printed together. The npm package `yaml` rejects 100 aliases of
- *   one anchor, and PyYAML rejects two anchors with one name.
+ * Writes what several alerts of a file have in common once, with an anchor, and later as an alias: all annotations, or
+ * else a single template. Merge keys (`<<`) are not part of YAML 1.2. Each file has its own anchors, even if several
+ * are printed together, because PyYAML rejects two anchors with one name.
  */
-function createAnnotationWriter({ groups, name }: RuleFile): EntryWriter {
-  const all = groups.flatMap(({ rules }) => rules.map(({ rule }) => rule.annotations));
-  const anchors: { readonly key: string; readonly value: string; readonly anchor: string }[] = [];
-  return (key, value, note) => {
-    const comment = sharedAnnotations.get(key);
-    if (!comment || all.filter((annotations) => annotations?.[key] === value).length < 2)
-      return scalarLines(`${key}:`, value, note);
-    const ofKey = anchors.filter((one) => one.key === key);
-    const known = ofKey.find((one) => one.value === value);
-    if (known) return [`${key}: *${known.anchor}`];
-    const isFirst = ofKey.length === 0;
-    const anchor = isFirst ? `${name}-${key}` : `${name}-${key}-${ofKey.length + 1}`;
-    anchors.push({ key, value, anchor });
-    return [...(isFirst ? [toComment(comment)] : []), ...scalarLines(`${key}: &${anchor}`, value)];
+function createAnnotationWriter({ groups, name }: RuleFile): AnnotationWriter {
+  const all = groups.flatMap(({ rules }) => rules.flatMap(({ rule }) => (rule.annotations ? [rule.annotations] : [])));
+  const isShared = new Set(all.map((texts) => JSON.stringify(texts))).size === 1 && all.length > 1;
+  const written = new Set<string>();
+  const once = (key: string, anchor: string, write: (start: string) => Lines): Lines => {
+    if (written.has(anchor)) return [`${key}: *${anchor}`];
+    written.add(anchor);
+    return write(`${key}: &${anchor}`);
   };
+  const entryLines = ([key, value]: [string, string]): Lines =>
+    !isShared && key.startsWith('last_seen')
+      ? once(key, `${name}-${key}`, (start) => scalarLines(start, value))
+      : scalarLines(`${key}:`, value);
+  const mapLines = (start: string, texts: Texts) => [start, ...indent(Object.entries(texts).flatMap(entryLines))];
+  return (texts) =>
+    isShared ? once('annotations', 'texts', (start) => mapLines(start, texts)) : mapLines('annotations:', texts);
 }
 
 /** Whether a parser reads these lines of a folded scalar as `fold` joins them. */

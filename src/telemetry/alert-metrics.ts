@@ -1,77 +1,109 @@
-import { alertLabelNames, thingLabelNames } from '../checks/framework/alert-series.ts';
+import { hash } from 'node:crypto';
+import { hasFindings } from '../checks/framework/definition.ts';
+import { faults } from '../checks/index.ts';
 import { type Emit, gauge, info, type Metric } from '../engine/metric.ts';
-import type { ActiveAlert } from '../verdict/alerts/lifecycle.ts';
-import type { AlertReport } from '../verdict/alerts/report.ts';
+import { rulesDigest } from '../rules/faults.ts';
+import type { AlertReport, FiringAlert } from '../verdict/alerts/report.ts';
+import { labelNamesOf } from '../verdict/alerts/series.ts';
+import { type LinkBases, linksOf } from './alert-links.ts';
 import { formatEndReason } from './end-reason.ts';
-import { formatLocalTime } from './local-time.ts';
+import { formatLocalTime, formatUtcOffset, utcOffsetMs } from './local-time.ts';
 import { emitOutages } from './outage-metrics.ts';
+
+/* What the rules in alerts/rules/faults.yml read. See "How an alert is decided" in alerts/README.md. */
+
+const objectLabels = [...new Set(faults.filter(hasFindings).flatMap(labelNamesOf))].toSorted();
 
 export const alertMetrics = {
   alert: gauge('rackwatch_alert', {
-    help: 'A fault for which the alert fires after its delay, with the labels of that alert and the value for its texts.',
-    labels: ['alert', 'rule_file', 'sources', 'explained_by', 'away', ...alertLabelNames],
+    help: 'An alert that is pending, explained or firing, with its labels and its measured value.',
+    labels: ['alert', 'phase', 'explained_by', ...objectLabels],
   }),
-  ended: info('rackwatch_alert_ended_info', {
-    help: 'A series of rackwatch_alert that has ended within five minutes, if rackwatch knows the reason.',
-    labels: ['alert', 'rule_file', 'end_reason', ...alertLabelNames],
+  firing: gauge('rackwatch_alert_firing_timestamp_seconds', {
+    help: 'Time of the last update, for each alert that fires.',
+    labels: ['alertname', 'alert_id', 'sources', 'outage', 'severity', ...objectLabels],
   }),
-  explained: info('rackwatch_alert_explained_info', {
-    help: 'A series of an alert with PromQL that needs no message, with only the labels that identify its thing.',
-    labels: ['alert', 'rule_file', 'explained', ...thingLabelNames],
+  text: gauge('rackwatch_alert_text_local_seconds', {
+    help: 'The texts and links of a firing alert, and the local time at which its fault was last seen.',
+    labels: [
+      ...['alert_id', 'summary', 'description', 'verdict', 'since', 'last_seen', 'utc_offset', 'end_reason'],
+      ...['card_url', 'runbook_url', 'dashboard_url', 'dashboard_panel'],
+    ],
   }),
-  accepted: info('rackwatch_alert_accepted_info', {
-    help: 'A series of an alert whose findings are accepted, with only the labels that identify its thing.',
-    labels: ['alert', ...thingLabelNames],
+  updated: gauge('rackwatch_alerts_timestamp_seconds', {
+    help: 'Time of the last update of the alerts, absent while rackwatch starts.',
+    labels: ['sources'],
   }),
-  diagnosis: info('rackwatch_alert_diagnosis_info', {
-    help: 'The cause, the first affected instances and a hint, for the notification of a series of an alert.',
-    labels: ['alert', 'cause', 'affected', 'hint', 'title', 'thing', ...thingLabelNames],
+  rank: gauge('rackwatch_alerts_rank', {
+    help: 'Rank among replicas: the reached targets, plus fractions for open outages and age.',
+    labels: ['sources'],
   }),
-  period: gauge('rackwatch_alert_last_seen_timestamp_seconds', {
-    help: 'When the fault of a series of an alert was last seen, with its start and its end in local time.',
-    labels: ['alert', 'rule_file', 'since', 'until', 'thing', ...thingLabelNames],
+  rules: info('rackwatch_rules_info', {
+    help: 'Digest of the rule file faults.yml that this release needs.',
+    labels: ['digest'],
   }),
 };
 
-/** Each scrape of `/metrics` has these, whatever it selects. */
-export function emitAlerts(emit: Emit, report: AlertReport): void {
-  const emitSome = (metric: Metric<string>, labels: Readonly<Record<string, string>>, value = 1) =>
+export interface AlertContext {
+  readonly links: LinkBases;
+  readonly startedAtMs: number;
+}
+
+/**
+ * Of two replicas that reach as many targets, one may have missed a crash. If they are equal in that too, the older one
+ * is better, so that the best one doesn't alternate.
+ */
+const rankOf = ({ openOutages, reachedTargets }: AlertReport, startedAtMs: number): number =>
+  reachedTargets + (Math.min(openOutages.length, 9) + 1 - startedAtMs / 1e13) / 10;
+
+/** Each scrape of `/metrics` has these, whatever it selects. @param report undefined before the first update */
+export function emitAlerts(emit: Emit, report: AlertReport | undefined, { links, startedAtMs }: AlertContext): void {
+  emit(alertMetrics.rules, { digest: rulesDigest }, 1);
+  if (!report) return;
+  const emitSome = (metric: Metric<string>, all: Readonly<Record<string, string>>, value: number) => {
+    const labels = Object.fromEntries(Object.entries(all).filter(([, text]) => text !== ''));
     emit({ ...metric, labels: Object.keys(labels) }, labels, value);
-  for (const alert of report.alerts) emitSome(alertMetrics.alert, labelsOf(alert, report), alert.value);
-  for (const { endReason, fault, labels } of report.resolved) {
-    const own = { alert: fault.name, rule_file: fault.alert.file, end_reason: formatEndReason(endReason) };
-    emitSome(alertMetrics.ended, { ...own, ...labels });
+  };
+  for (const { fault, inhibitedBy = '', labels, phase, value } of report.active) {
+    const explained_by = inhibitedBy === 'pendingOutage' ? 'outage' : inhibitedBy;
+    emitSome(alertMetrics.alert, { alert: fault.name, phase, explained_by, ...labels }, value);
   }
-  for (const { alert, file, labels } of report.inhibited)
-    emitSome(alertMetrics.explained, { alert, rule_file: file, explained: 'true', ...labels });
-  for (const { alert, labels } of report.silenced) emitSome(alertMetrics.accepted, { alert, ...labels });
-  for (const { labels, ...diagnosis } of report.diagnoses)
-    emitSome(alertMetrics.diagnosis, { ...diagnosis, ...labels });
-  for (const { alert, file, fromMs, hasEnded, labels, toMs } of report.periods) {
-    // The times are text, because only rackwatch knows which offset its time zone had then.
-    const times = { since: formatLocalTime(fromMs), until: hasEnded ? formatLocalTime(toMs) : '' };
-    emitSome(alertMetrics.period, { alert, rule_file: file, ...times, ...labels }, toMs / 1000);
+  if (report.isStarting) return;
+  const { firing, sources, updatedAtMs } = report;
+  const seconds = Math.floor(updatedAtMs / 1000);
+  emit(alertMetrics.updated, { sources }, seconds);
+  emit(alertMetrics.rank, { sources }, rankOf(report, startedAtMs));
+  for (const alert of firing) {
+    const labels = labelsOf(alert);
+    const alert_id = hash('sha256', JSON.stringify(labels)).slice(0, 12);
+    emitSome(
+      alertMetrics.firing,
+      { ...labels, alert_id, sources: alert.fault.alert.isAboutReach ? sources : '' },
+      seconds,
+    );
+    const lastSeenMs = alert.endedAtMs ?? updatedAtMs;
+    const texts = { alert_id, ...textsOf(alert, lastSeenMs), ...linksOf(alert, links) };
+    emitSome(alertMetrics.text, texts, Math.floor((lastSeenMs + utcOffsetMs(lastSeenMs)) / 1000));
   }
   emitOutages(emit, report);
 }
 
-function labelsOf(alert: ActiveAlert, { knowsMembers, sources }: AlertReport): Readonly<Record<string, string>> {
-  const { fault, inhibitedBy = '', labels } = alert;
-  const all = {
-    alert: fault.name,
-    rule_file: fault.alert.file,
-    sources,
-    explained_by: inhibitedBy === 'pendingOutage' ? 'outage' : inhibitedBy,
-    away: knowsMembers ? '' : findExplainingMember(alert),
+/** The labels by which users route and silence. The rule adds `severity` and `component`. */
+function labelsOf({ fault: { alert, name }, labels }: FiringAlert): Readonly<Record<string, string>> {
+  const { absent, maintenance } = alert.labels ?? {};
+  return {
+    alertname: name,
     ...labels,
+    ...(absent && { absent: labels[absent] ?? '' }),
+    ...(maintenance && { maintenance }),
   };
-  return Object.fromEntries(Object.entries(all).filter(([, value]) => value !== ''));
 }
 
-/** The member whose absence would explain the alert, or `*` for any. Only another process can know of one. */
-function findExplainingMember({ fault: { alert }, labels }: ActiveAlert): string {
-  if (alert.severity === 'critical') return '';
-  if (labels['absent']) return labels['absent'];
-  if (alert.labels?.maintenance || labels['maintenance']) return '*';
-  return alert.labels?.absent ? (labels['member'] ?? '') : '';
-}
+/** The times are text, because only rackwatch knows which offset its time zone had then. */
+const textsOf = ({ endedAtMs, endReason, texts: { sinceMs, ...texts } }: FiringAlert, lastSeenMs: number) => ({
+  ...texts,
+  since: formatLocalTime(sinceMs),
+  last_seen: endedAtMs === undefined ? '' : new Date(endedAtMs).toISOString().slice(0, 16).replace('T', ' '),
+  utc_offset: formatUtcOffset(lastSeenMs),
+  end_reason: formatEndReason(endReason),
+});

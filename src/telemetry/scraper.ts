@@ -8,9 +8,11 @@ import type { TargetFilter, TargetPool } from '../engine/target-pool.ts';
 import { expose } from '../engine/text/exposition.ts';
 import type { Families } from '../engine/text/family-text.ts';
 import { SampleBuffer } from '../engine/text/sample-buffer.ts';
+import type { ProcessHealth } from '../model/watching/process-health.ts';
 import type { Evaluator } from '../verdict/evaluator.ts';
 import type { Evaluation } from '../verdict/records.ts';
 import type { UpdateSchedule } from '../verdict/update-schedule.ts';
+import type { LinkBases } from './alert-links.ts';
 import { createProcessRegistry, createStatusRegistry, type ProcessStatus } from './process-metrics.ts';
 import { emitTarget, emitTimeZone, renderSelfMetrics } from './self-metrics.ts';
 import { isUsedFamily } from './used-families.ts';
@@ -26,7 +28,7 @@ const includesSelfIn = ({ sources, targets }: TargetFilter): boolean =>
   targets.length === 0 && (sources.length === 0 || sources.includes(SELF_SOURCE));
 
 type SelfMetrics = Parameters<typeof renderSelfMetrics>[0];
-type Scrape = Omit<SelfMetrics, 'conclusions' | 'insights'>;
+type Scrape = Omit<SelfMetrics, 'conclusions' | 'insights' | 'links' | 'startedAtMs'>;
 
 interface ScraperOptions {
   readonly evaluator: Evaluator;
@@ -36,6 +38,7 @@ interface ScraperOptions {
   now(): WallMs;
   /** The current value of `only_used_metrics`. */
   exportsOnlyUsed(): boolean;
+  links(): LinkBases;
   readonly status: ProcessStatus;
 }
 
@@ -44,11 +47,20 @@ export class Scraper {
   readonly registry = createProcessRegistry();
   readonly #statusRegistry: Registry;
   readonly #options: ScraperOptions;
+  readonly #startedAtMs: WallMs;
   #rendered: Promise<unknown> = Promise.resolve();
+  #failedInsights: readonly string[] = [];
 
   constructor(options: ScraperOptions) {
     this.#options = options;
+    this.#startedAtMs = options.now();
     this.#statusRegistry = createStatusRegistry(options.status);
+  }
+
+  readHealth(): ProcessHealth {
+    const { readErrors, reload } = this.#options.status;
+    const errors = readErrors?.() ?? { uncaughtErrors: 0, droppedLines: 0 };
+    return { ...errors, hasRejectedConfig: !reload.successful, failedInsights: this.#failedInsights };
   }
 
   /** @param isAbandoned whether the client has left. The text is then empty. */
@@ -113,9 +125,16 @@ export class Scraper {
       emitExpectations: (emit: Emit) => evaluator.emitExpectations(emit),
     };
     const insights = evaluation ? await evaluator.deriveInsights(evaluation) : [];
+    if (evaluation) this.#failedInsights = insights.filter(({ failure }) => failure).map(({ insight }) => insight);
     await yieldIfNeeded();
     const chunks = this.#expose([
-      renderSelfMetrics({ ...scrape, insights, conclusions }),
+      renderSelfMetrics({
+        ...scrape,
+        insights,
+        conclusions,
+        links: this.#options.links(),
+        startedAtMs: this.#startedAtMs,
+      }),
       ...scrape.views.flatMap(({ snapshot }) => exposedTexts(snapshot)),
       ...insights.flatMap(({ text }) => text ?? []),
     ]);

@@ -10,7 +10,7 @@ import type { InsightResult } from '../insights/run-insight.ts';
 import type { Preflight } from '../preflight/preflight.ts';
 import type { AlertReport } from '../verdict/alerts/report.ts';
 import { countLostInstances, type Verdict } from '../verdict/incidents/verdict.ts';
-import { alertMetrics, emitAlerts } from './alert-metrics.ts';
+import { type AlertContext, alertMetrics, emitAlerts } from './alert-metrics.ts';
 import { emitIncidents, incidentMetrics } from './incident-metrics.ts';
 import { formatUtcOffset, utcOffsetMs } from './local-time.ts';
 import { outageMetrics } from './outage-metrics.ts';
@@ -114,7 +114,7 @@ export const selfMetrics: readonly Metric[] = [
   ...Object.values(outageMetrics),
 ];
 
-interface SelfMetricsInput {
+interface SelfMetricsInput extends AlertContext {
   readonly views: readonly TargetView[];
   readonly insights: readonly InsightResult[];
   readonly nowMs: number;
@@ -143,7 +143,7 @@ export function renderSelfMetrics(input: SelfMetricsInput): Families {
   }
   for (const view of views) emitTarget(emit, view);
   if (conclusions) emitCluster(emit, conclusions);
-  if (input.alerts) emitAlerts(emit, input.alerts);
+  emitAlerts(emit, input.alerts, input);
   for (const { expiresAt, fingerprint, kind, name } of conclusions?.ownCertificates ?? [])
     emit(metrics.certificateExpiry, { kind, name, fingerprint }, expiresAt);
   return buffer.seal();

@@ -23,7 +23,7 @@ import type { KnownThings } from './expectations/expectations.ts';
 import type { Observation } from './expectations/learner.ts';
 import { memoryIn } from './expectations/reader-memory.ts';
 import { SettingMemory } from './expectations/setting-memory.ts';
-import { createCheckInput, deriveRouteFaults, deriveServices, serverMembersOf } from './findings/check-input.ts';
+import { createCheckInput, deriveRedundancy, deriveRouteFaults, serverMembersOf } from './findings/check-input.ts';
 import { listUnread } from './findings/evidence/after-restart.ts';
 import { EvidenceOfReads } from './findings/evidence/evidence.ts';
 import { withReachabilityOf } from './findings/evidence/gaps.ts';
@@ -151,13 +151,7 @@ export class Evaluator {
     this.#settingMemory.learn(input.facts);
     this.#stores.acceptances.add(this.#settings.expectations.state_file, added, nowMs);
     const unread = listUnread(views, this.#settings.profiles);
-    const { outageChanges, state } = nextState(before, {
-      ...evaluation,
-      views,
-      lastSeenIn,
-      unread,
-      previous: this.#latest,
-    });
+    const { outageChanges, state } = nextState(before, { ...evaluation, views, lastSeenIn, unread });
     this.#state = state;
     this.#latest = evaluation;
     for (const change of outageChanges) this.#log.info(change, 'outage changed');
@@ -238,7 +232,7 @@ export class Evaluator {
       ...input,
       facts,
       missing,
-      ...deriveServices(insights, { facts, nowMs, hasSeen }),
+      ...deriveRedundancy(insights, { facts, nowMs, hasSeen }),
       ...deriveRouteFaults(insights, facts),
     };
   }

@@ -4,13 +4,10 @@ import { yieldIfNeeded } from '../engine/event-loop.ts';
 import type { HasSeen, InsightInput } from '../engine/insight.ts';
 import { merge } from '../engine/merge.ts';
 import { type InsightResult, runInsight } from '../insights/run-insight.ts';
-import { survival } from '../insights/survival.ts';
 import { membersByName } from '../model/members/index-of-members.ts';
 import type { FailureImpact } from '../model/redundancy/next-failure/next-failure.ts';
-import { osdLosses } from '../model/redundancy/survival/storage.ts';
-import { listLosses } from '../model/redundancy/survival.ts';
 import { type Preflight, preparePreflight } from '../preflight/preflight.ts';
-import { configOf, configsOf, deriveServices } from './findings/check-input.ts';
+import { configsOf, deriveRedundancy } from './findings/check-input.ts';
 import { allFindingsOf } from './incidents/verdict.ts';
 import type { Evaluation } from './records.ts';
 import type { EvaluatorSettings } from './settings.ts';
@@ -41,14 +38,8 @@ export function deriveFailureImpact(
   { facts, nowMs }: InsightFacts,
   hasSeen: HasSeen,
 ): FailureImpact {
-  const { rows, services } = deriveServices(insights, { facts, nowMs, hasSeen });
-  const config = configOf(insights, survival);
-  if (!config) return { rows, losses: [], osds: [] };
-  return {
-    rows,
-    losses: listLosses(facts, services, config.usable_ratio),
-    osds: osdLosses(facts, config.usable_ratio),
-  };
+  const { losses, osdLosses, rows } = deriveRedundancy(insights, { facts, nowMs, hasSeen });
+  return { rows, losses, osds: osdLosses };
 }
 
 /** Runs the insights. Yields after each one, so that a large cluster does not block the event loop. */

@@ -22,6 +22,7 @@ export function evaluatorSettingsOf(
   config: Config,
   available: Pick<ReloadOptions, 'sources' | 'insights'>,
   delivery: NonNullable<InputSettings['delivery']> & { readonly isScraped: boolean },
+  readProcessHealth: InputSettings['readProcessHealth'],
 ): EvaluatorSettings {
   return {
     insights: configuredInsights(config, available.insights),
@@ -31,6 +32,7 @@ export function evaluatorSettingsOf(
     setup: describeSetup(config, available, () => delivery.isScraped),
     clusterValues: listClusterValues(config),
     delivery,
+    readProcessHealth,
     ownCertificates: listOwnCertificates(config),
     digests: settingsDigests(config, available.sources),
     profiles: new Map(available.sources.map(({ name, profile }) => [name, profile])),

@@ -1,8 +1,7 @@
 import { type Counts, shiftCounts } from '../checks/framework/counts.ts';
 import type { DatedFinding } from '../checks/framework/finding.ts';
 import type { ActiveAlerts } from './alerts/lifecycle.ts';
-import type { ResolvedAlerts } from './alerts/resolved.ts';
-import { noHints, type RuleHints } from './alerts/rule-hints.ts';
+import type { ResolvingAlerts } from './alerts/resolved.ts';
 import type { LastSeenIn } from './findings/evidence/evidence.ts';
 import { allFindingsOf, type PreviousVerdict, shiftVerdict } from './incidents/verdict.ts';
 import { noOutages, type Outage, type OutageState, type Timers } from './outages/outage.ts';
@@ -29,8 +28,7 @@ export interface EvaluatorState {
   readonly recoveries: Recoveries;
   readonly outages: OutageState;
   readonly activeAlerts: ActiveAlerts;
-  readonly resolvedAlerts: ResolvedAlerts;
-  readonly hints: RuleHints;
+  readonly resolvingAlerts: ResolvingAlerts;
 }
 
 export const emptyState: EvaluatorState = {
@@ -42,8 +40,7 @@ export const emptyState: EvaluatorState = {
   recoveries: new Map(),
   outages: noOutages,
   activeAlerts: new Map(),
-  resolvedAlerts: new Map(),
-  hints: noHints,
+  resolvingAlerts: new Map(),
 };
 
 export const previousFindingsOf = ({ verdict }: EvaluatorState): readonly DatedFinding[] =>
@@ -60,12 +57,7 @@ export const interruptState = (state: EvaluatorState): EvaluatorState => ({
  * shown or stored are times. The other timers count elapsed time, and need nothing here.
  */
 export function shiftState(state: EvaluatorState, stepMs: number): EvaluatorState {
-  const { hints, resumption, storedStarts, updatedAtMs, verdict } = state;
-  const periods = mapValues(hints.periods, (period) => ({
-    ...period,
-    fromMs: period.fromMs + stepMs,
-    toMs: period.toMs + stepMs,
-  }));
+  const { resumption, storedStarts, updatedAtMs, verdict } = state;
   return {
     ...state,
     updatedAtMs: shiftTime(updatedAtMs, stepMs),
@@ -74,7 +66,13 @@ export function shiftState(state: EvaluatorState, stepMs: number): EvaluatorStat
     counts: shiftCounts(state.counts, stepMs),
     recoveries: pauseRecoveries(state.recoveries),
     outages: shiftOutages(state.outages, stepMs),
-    hints: { ...hints, periods },
+    // The next update describes the alerts again, with the new starts of their findings.
+    activeAlerts: mapValues(state.activeAlerts, (alert) => ({ ...alert, textsAgeMs: Number.POSITIVE_INFINITY })),
+    resolvingAlerts: mapValues(state.resolvingAlerts, ({ endedAtMs, texts, ...alert }) => ({
+      ...alert,
+      endedAtMs: endedAtMs + stepMs,
+      texts: { ...texts, sinceMs: texts.sinceMs + stepMs },
+    })),
   };
 }
 

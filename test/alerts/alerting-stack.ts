@@ -14,6 +14,7 @@ import { runFirst } from '../support/labs/priority.ts';
 import { slowdown } from '../support/labs/slowdown.ts';
 import { type Messengers, startMessengers } from './messengers.ts';
 import { startScrapeRelay } from './scrape-relay.ts';
+import { shortenDelays } from './short-delays.ts';
 
 /** The simulated rack, rackwatch, Prometheus, Alertmanager and receivers. */
 export interface AlertingStack extends Messengers {
@@ -55,9 +56,18 @@ async function startRackwatch(speed: number) {
     name,
     { ...source, ...fastSettings, ...sourceSettings[name] },
   ]);
-  const text = JSON.stringify({ sources: Object.fromEntries(settings), insights: rack.insights });
+  const text = JSON.stringify({
+    sources: Object.fromEntries(settings),
+    insights: rack.insights,
+    limits: shortenDelays(speed),
+  });
   const config = parseConfig(configSchema(sources, insights), text, 'demo');
   const app = new App({ config, sources, insights, log: createLogger('fatal') });
+  app.linkWith(() => ({
+    url: 'https://rackwatch.example.net',
+    grafanaUrl: 'https://grafana.example.net',
+    cluster: 'rack1',
+  }));
   const server = buildServer(app);
   await server.listen({ port: 0, host: '127.0.0.1' });
   const relay = await startScrapeRelay((server.server.address() as AddressInfo).port);

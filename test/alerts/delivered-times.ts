@@ -55,6 +55,6 @@ export function testDeliveredTimes(lab: AlertLab): void {
     expect(recovery.text).toMatch(new RegExp(`^Began ${start}, repaired at about [-\\d :]+ \\+0545$`, 'm'));
 
     await rackwatch.stop();
-    expect((await awaitMail('No scrape of rackwatch')).text).toMatch(/^reported at [-\d :]+ \+0545$/m);
+    expect((await awaitMail('rackwatch is down')).text).toMatch(/^reported at [-\d :]+ \+0545$/m);
   });
 }

@@ -1,18 +1,13 @@
 import { expect, test } from 'vitest';
+import { isFaultState } from '../../src/checks/hardware/sensor-states.ts';
 import { eventStates, sensorTypeName } from '../../src/protocols/ipmi/event-states.ts';
-import { alerts } from './shipped.ts';
 
 /** Sensors whose states have their own alerts, by name. */
 const separateTypes = ['power_supply', 'drive', 'memory', 'processor'];
 
-/** The first selector of a term chooses the states. Later ones only restrict it. */
-const selects = (term: string, state: string): boolean =>
-  new RegExp(`^(?:${/state=~"([^"]+)"/.exec(term)?.[1]})$`).test(state);
-
 test('every state that a board calls critical has an alert, for all types of sensors', () => {
-  const { expr = '' } = alerts.find(({ alert }) => alert === 'BmcSensorFault') ?? {};
-  const terms = expr.split(' or ');
-  const isReported = (state: string) => terms.some((term) => selects(term, state));
+  const isReported = (state: string, isUnhealthy = true) =>
+    isFaultState(state, { isUnhealthy, reportsPresence: false });
   const sensorTypes = Array.from({ length: 64 }, (_, type) => type).filter((type) => {
     return !separateTypes.includes(sensorTypeName(type));
   });
@@ -23,9 +18,8 @@ test('every state that a board calls critical has an alert, for all types of sen
   const criticalStates = states.filter(({ severity }) => severity === 'critical' || severity === 'nonrecoverable');
   expect(criticalStates.length).toBeGreaterThan(20);
   expect(criticalStates.map(({ name }) => name).filter((name) => !isReported(name))).toEqual([]);
-  // A healthy state has no severity. Only a term that also requires an unhealthy sensor may select it.
-  const unconditional = terms.filter((term) => !/ and on .*sensor_state\{state="noncritical"/.test(term));
+  // A state without a severity only counts on an unhealthy sensor.
   const healthyStates = states.filter(({ name, severity }) => name !== '' && severity === undefined);
   expect(healthyStates.length).toBeGreaterThan(20);
-  expect(healthyStates.filter(({ name }) => unconditional.some((term) => selects(term, name)))).toEqual([]);
+  expect(healthyStates.filter(({ name }) => isReported(name, false))).toEqual([]);
 });

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { causedByAbsence, causedByWork } from '../../src/checks/storage/health-checks.ts';
-import { alerts, readShipped } from './shipped.ts';
+import { readShipped } from './shipped.ts';
 
 const releases = ['16.2.15', '18.2.7', '20.2.4'];
 const names = releases.flatMap((release) =>
@@ -10,27 +10,13 @@ const names = releases.flatMap((release) =>
     .split('\n'),
 );
 
-const rule = alerts.find(({ alert }) => alert === 'CephHealthWarning');
-const { summary = '' } = rule?.annotations ?? {};
-
-/** Table of the runbook: check or pattern, sentence, and whether an absent member explains it. */
+/** Table of the runbook: check or pattern, and whether an absent member explains it. */
 const rows = [
   ...readShipped('runbooks/CephHealthWarning.md').matchAll(/^\| `(.+?)` \| (.+?) \| (yes|no) \| .+ \|$/gm),
-].map(([, check = '', sentence, explained]) => ({
+].map(([, check = '', , explained]) => ({
   check: check.replaceAll('\\|', '|'),
-  sentence,
   isExplained: explained === 'yes',
 }));
-
-test('alert and runbook describe the checks equally and in the same order', () => {
-  const branches = summary.matchAll(
-    /if (?:eq \$labels\.check "(.+?)"|match "\^(.+?)\$" \$labels\.check) \}\} (.+?)(?= \{\{-)/g,
-  );
-  expect([...branches].map(([, name, pattern, sentence]) => [name ?? pattern, sentence])).toEqual(
-    rows.map(({ check, sentence }) => [check, sentence]),
-  );
-  expect(rows.length).toBeGreaterThan(40);
-});
 
 test('an absent member mutes the checks that it explains according to the runbook', () => {
   const isMutable = (check: string) => causedByAbsence.matches(check) || causedByWork.matches(check);

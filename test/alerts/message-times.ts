@@ -1,14 +1,11 @@
-import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { findScenario } from '../../src/demo/scenarios/index.ts';
 import type { AlertLab } from '../support/labs/needs.ts';
-import { Page, seriesOf } from '../support/labs/page.ts';
-import { runPromtool } from '../support/labs/prometheus.ts';
 import { passTimeTo } from '../support/scenarios/simulated-time.ts';
 import { type WatchedDemo, watchDemo } from '../support/scenarios/watched-demo.ts';
-import { temporaryFile } from '../support/temporary.ts';
-import { isolateTests } from './isolated-tests.ts';
-import { alertsFolder, type LabelSet, readLabels } from './shipped.ts';
+import { crash, start as startInstance, stop } from './messages/play.ts';
+import { rulesOf, toSeries } from './messages/prometheus.ts';
+import { annotate } from './messages/promtool.ts';
+import type { LabelSet } from './shipped.ts';
 import { renderTemplate } from './with-amtool.ts';
 
 interface Outage {
@@ -19,32 +16,37 @@ interface Outage {
   readonly repair: number;
   /** What happens in that minute instead of the repair. */
   readonly instead?: ((demo: WatchedDemo) => void) | undefined;
-  /** The minutes that are recorded after that one. */
-  readonly minutesAfter?: number;
   /** The minutes in which rackwatch does not run. */
   readonly isDown?: (minute: number) => boolean;
+  /** A crash is an outage. A requested stop raises InstanceDown. */
+  readonly alertname?: 'Outage' | 'InstanceDown';
 }
 
 /** Returns a scrape for each minute, and the outage as History has it. */
-async function record({ instead, isDown, minutesAfter = 2, repair, start, zone }: Outage) {
+async function record({ alertname, instead, isDown, repair, start, zone }: Outage) {
   vi.stubEnv('TZ', zone);
   onTestFinished(() => void vi.unstubAllEnvs());
-  const demo = await watchDemo({ only: ['lxd'], minAge: '15s', writesStateFile: true });
-  const [stop, restart] = findScenario('instance-down').steps;
+  const demo = await watchDemo({
+    only: ['lxd'],
+    minAge: '15s',
+    limits: { 'InstanceDown.for': '1m' },
+    writesStateFile: true,
+  });
+  const stopMail = (alertname === 'InstanceDown' ? stop : crash)('infra/mail');
   const scrapes: string[] = [];
   try {
     vi.setSystemTime(new Date(start));
     await demo.restart();
-    for (let minute = 0; minute <= repair + minutesAfter; minute++) {
-      if (minute === 1) stop?.act(demo.state);
-      if (minute === repair) instead ? instead(demo) : restart?.act(demo.state);
+    for (let minute = 0; minute <= repair + 2; minute++) {
+      if (minute === 1) stopMail(demo.state);
+      if (minute === repair) instead ? instead(demo) : startInstance('infra/mail')(demo.state);
       await passTimeTo(Date.parse(start) + 60_000 * minute);
       if (isDown?.(minute)) {
-        scrapes.push('up 0\n');
+        scrapes.push('');
         continue;
       }
       if (isDown?.(minute - 1)) await demo.restart();
-      scrapes.push(`${await demo.render()}up 1\n`);
+      scrapes.push(await demo.render());
     }
     const entry = demo.app.evaluator.records.history.entries.find(({ check }) => check === 'InstanceDown');
     const history = [entry?.fromMs, entry?.toMs].map((atMs = Number.NaN) => new Date(atMs).toTimeString().slice(0, 5));
@@ -54,39 +56,16 @@ async function record({ instead, isDown, minutesAfter = 2, repair, start, zone }
   }
 }
 
-function toInputs(scrapes: readonly string[]) {
-  const valuesBySeries = new Map<string, string[]>();
-  const isWanted = (line: string) => /^(up |rackwatch_(alert|utc|build|replica|instance_down|outage))/.test(line);
-  for (const [minute, text] of scrapes.entries())
-    for (const sample of new Page(`${text.split('\n').filter(isWanted).join('\n')}\n`).samples) {
-      const series = seriesOf({ ...sample, labels: { ...sample.labels, job: 'rackwatch' } });
-      const values = valuesBySeries.get(series) ?? scrapes.map(() => 'stale');
-      valuesBySeries.set(series, values.with(minute, String(sample.value)));
-    }
-  return Array.from(valuesBySeries, ([series, values]) => ({ series, values: values.join(' ') }));
-}
-
-/** The annotations of an alert at the last scrape, or none if it doesn't fire. promtool only prints the alerts that a test does not expect. */
-async function annotate(lab: AlertLab, scrapes: readonly string[], alertname = 'InstanceDown'): Promise<LabelSet> {
-  const alert_rule_test = [{ eval_time: `${scrapes.length - 1}m`, alertname, exp_alerts: [] }];
-  const rule_files = [`${alertsFolder}rules/${alertname === 'Outage' ? 'rackwatch' : 'lxd'}.yml`];
-  const tests = [{ interval: '1m', input_series: toInputs(scrapes), alert_rule_test }];
-  const path = temporaryFile('times.yml');
-  const log = temporaryFile('promtool.log');
-  writeFileSync(path, JSON.stringify({ rule_files, evaluation_interval: '15s', tests }));
-  const isFiring = await runPromtool(['test', 'rules', ...isolateTests(path)], lab, log).then(
-    () => false,
-    () => true,
-  );
-  if (!isFiring) return {};
-  const output = readFileSync(log, 'utf8');
-  return readLabels(/Annotations:(.*)/.exec(output)?.[1] ?? expect.unreachable(output));
+/** The annotations of an alert at the last scrape, or none if it doesn't fire. */
+function annotationsOf(scrapes: readonly string[], alertname = 'Outage'): LabelSet {
+  const minutes = scrapes.map((text, minute) => ({ step: 4 * minute, at: 60 * minute, text, cards: [] }));
+  const series = toSeries({ scrapes: minutes, steps: 4 * scrapes.length - 3 }, 'a');
+  return annotate(alertname, rulesOf([alertname]), series)[0] ?? {};
 }
 
 const evening: Outage = { zone: 'Europe/Berlin', start: '2026-12-18T22:37:05Z', repair: 7 };
 
-let eveningRecording: ReturnType<typeof record> | undefined;
-const recordEvening = () => (eveningRecording ??= record(evening));
+const alertnames = ['InstanceDown', 'Outage'] as const;
 
 /** `history` has the start and the end on the page. */
 const outages: readonly (Outage & { name: string; history: string; message: string })[] = [
@@ -125,11 +104,12 @@ const outages: readonly (Outage & { name: string; history: string; message: stri
     repair: 25,
     isDown: (minute) => minute > 7 && minute < 25,
     history: '23:38 23:44',
-    message: 'Began 2026-12-18 23:38, repaired at about 23:45 +0100',
+    // History ends where the fault was last seen.
+    message: 'Began 2026-12-18 23:38, repaired at about 2026-12-19 00:02 +0100',
   },
 ];
 
-/** Passes scrapes of the demo through the shipped rules and templates, with promtool and amtool of this release. */
+/** Passes scrapes of the demo through the shipped rules and templates, with amtool of this release. */
 export function testMessageTimes(lab: AlertLab): void {
   const render = (name: string, status: string, annotations: LabelSet) => {
     // The clock of promtool starts in 1970.
@@ -140,13 +120,13 @@ export function testMessageTimes(lab: AlertLab): void {
   test.each(outages)('the recovery has the times of History: $name', async (outage) => {
     const { history, scrapes } = await record(outage);
     expect(history.join(' ')).toBe(outage.history);
-    const annotations = await annotate(lab, scrapes);
+    const annotations = annotationsOf(scrapes);
     for (const name of ['page', 'mail.text', 'mail.html'])
       expect(await render(name, 'resolved', annotations)).toContain(outage.message);
   });
 
   const closingOf = async (scrapes: readonly string[], alertname: string) => {
-    const annotations = await annotate(lab, scrapes, alertname);
+    const annotations = annotationsOf(scrapes, alertname);
     const texts = await Promise.all(['title', 'page'].map((name) => render(name, 'resolved', annotations)));
     return texts.map((text) => text.trim()).join('\n');
   };
@@ -163,29 +143,23 @@ export function testMessageTimes(lab: AlertLab): void {
       /^Planned work: .*mail.*\n.* Planned work until 2026-12-19 00:43 \+0100$/,
     ],
   ])('after %s, the closing message has that reason', async (_, instead, text) => {
-    const { scrapes } = await record({ ...evening, instead, minutesAfter: 5 });
-    for (const alertname of ['InstanceDown', 'Outage'])
-      expect(await closingOf(scrapes.slice(0, -3), alertname)).toMatch(text);
+    for (const alertname of alertnames) {
+      const { scrapes } = await record({ ...evening, alertname, instead });
+      expect(await closingOf(scrapes, alertname)).toMatch(text);
+    }
   });
 
-  test.each(['InstanceDown', 'Outage'])('%s is only resolved if Prometheus has run until the repair', async (name) => {
-    const { scrapes } = await recordEvening();
+  test.each(alertnames)('%s is only resolved if Prometheus has run until the repair', async (name) => {
+    const { scrapes } = await record({ ...evening, alertname: name });
     expect(await closingOf(scrapes, name)).toMatch(/^Resolved: .*mail.*\n.*repaired at about 23:44 \+0100$/);
     expect(await closingOf(scrapes.slice(0, evening.repair), name)).toMatch(
       /^No longer reported: .*\n.*, last seen at/,
     );
   });
 
-  test('without its times, a message has the time of its report', async () => {
-    const { scrapes } = await recordEvening();
-    const without = (lines: RegExp) => scrapes.map((text) => text.replaceAll(lines, ''));
-    const page = async (annotations: Promise<LabelSet>) => render('page', 'firing', await annotations);
-    expect(await page(annotate(lab, scrapes.slice(0, 7)))).toContain('Since 2026-12-18 23:38 +0100');
-    expect(await page(annotate(lab, without(/^rackwatch_alert_last.*/gm)))).toContain(
-      'Reported at 1970-01-01 01:06 +0100',
-    );
-    const inUtc = 'Reported at 1970-01-01 00:06 UTC';
-    expect(await page(annotate(lab, without(/^rackwatch_(alert_last|utc).*/gm)))).toContain(inUtc);
+  test('a firing alert has the start of its fault', async () => {
+    const { scrapes } = await record(evening);
+    expect(await render('page', 'firing', annotationsOf(scrapes.slice(0, 7)))).toContain('Since 23:38 +0100');
   });
 
   test.each([

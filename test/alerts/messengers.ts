@@ -74,22 +74,18 @@ export async function startMessengers(options: Options): Promise<Messengers> {
 }
 
 /**
- * Prometheus always needs five seconds to find its targets, and reports rackwatch as down until then. So receivers are
- * only started afterwards.
+ * rackwatch needs half a minute of real time for its start, so the shortened rules report it as down. Receivers are only
+ * started afterwards, and Prometheus drops its alerts until then.
  */
 async function waitForTargets(prometheus: Prometheus, targets: number, silent: string): Promise<void> {
   const areTargetsUp = async () => {
     const targetsUp = await prometheus.query('rackwatch_target_up == 1');
-    const unexpected = await prometheus.query(`ALERTS{alertstate="firing", ${silent}}`);
-    if (targetsUp.length >= targets && unexpected.length === 0) return true;
+    const unexpected = await prometheus.query(
+      `ALERTS{alertstate="firing", alertname!="PrometheusAlertsDropped", ${silent}}`,
+    );
+    const hasStarted = (await prometheus.query('changes(rackwatch_alerts_timestamp_seconds[1m]) > 1')).length > 0;
+    if (hasStarted && targetsUp.length >= targets && unexpected.length === 0) return true;
     throw new Error(`${targetsUp.length} targets; ${unexpected.map(({ metric }) => JSON.stringify(metric)).join()}`);
   };
-  await until(areTargetsUp, { what: 'Prometheus has all targets, and no alert fires' });
+  await until(areTargetsUp, { what: 'rackwatch has started with all targets, and no alert fires', timeoutMs: 180_000 });
 }
-
-/** rackwatch needs half a minute of real time for that. */
-export const untilOutagesAreReported = ({ prometheus }: Messengers): Promise<unknown> =>
-  until(async () => (await prometheus.query('rackwatch_replica_rank > 0')).length, {
-    what: 'rackwatch has started',
-    timeoutMs: 180_000,
-  });

@@ -11,7 +11,7 @@ export interface Fault {
   readonly name: string;
   readonly alert: string;
   readonly receiver: 'mail' | 'pager';
-  /** Identify the thing. The summary must contain their values. */
+  /** Identify the thing. */
   readonly labels: LabelSet;
   /** The start of the id of the outage that is sent instead of the alert. */
   readonly outage?: string;

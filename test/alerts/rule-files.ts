@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { parse } from 'yaml';
 import type { RuleGroup } from '../../src/rules/rule.ts';
+import { parseRules } from './shipped.ts';
 
 const shippedFolder = fileURLToPath(new URL('../../alerts/rules/', import.meta.url));
 
@@ -10,7 +10,7 @@ const shippedFolder = fileURLToPath(new URL('../../alerts/rules/', import.meta.u
 export const readShippedRuleFiles = (folder = shippedFolder) =>
   readdirSync(folder)
     .filter((file) => file.endsWith('.yml') && !file.startsWith('compat-'))
-    .map((file) => ({ ...(parse(readFileSync(join(folder, file), 'utf8')) as { groups: RuleGroup[] }), file }));
+    .map((file) => ({ ...(parseRules(readFileSync(join(folder, file), 'utf8')) as { groups: RuleGroup[] }), file }));
 
 export const readShippedRules = (folder?: string): readonly RuleGroup[] =>
   readShippedRuleFiles(folder).flatMap(({ groups }) => groups);

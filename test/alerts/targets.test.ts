@@ -19,6 +19,6 @@ test.each([
 ])('the silence of %s %s is sent as %s, and no more', (source, target, alert) => {
   const evaluator = start();
   evaluator.update(viewsOf({ [source]: [{ target, up: false, facts: {} }] }), 0);
-  const sent = evaluator.reportAlerts([source])?.alerts.filter(({ inhibitedBy }) => inhibitedBy !== 'cause');
+  const sent = evaluator.reportAlerts([source])?.active.filter(({ inhibitedBy }) => inhibitedBy !== 'cause');
   expect(sent?.map(({ fault }) => fault.name)).toEqual([alert]);
 });

@@ -1,5 +1,3 @@
-import { faults } from '../../src/checks/index.ts';
-
 /** Faults of the monitoring itself, which no scenario of the demo covers, with their description. */
 export const monitoringFaults = {
   nothing: 'None: this alert always fires.',
@@ -15,8 +13,7 @@ export const monitoringFaults = {
   'prometheus-misconfigured': 'Prometheus reloads a configuration that is not valid YAML.',
   'alertmanager-stops': 'The only Alertmanager stops.',
   'mesh-split': 'Prometheus scrapes two Alertmanagers that are not in the same cluster.',
-  'host-suffers':
-    'The test serves metrics of node_exporter with a full disk, an unsynchronised clock, a degraded RAID array and ZFS pool, exhausted NAT ports, rising error counters of OVN and FRR, findings of checks, and an old rackwatch with a label of its target.',
+  'other-release': 'Prometheus also scrapes a rackwatch of release 0.9, whose target has the label `member`.',
   'way-out-dead': 'The mail server, the pager and the dead man’s switch refuse connections.',
 } as const;
 
@@ -44,7 +41,6 @@ const hardware: readonly Row[] = [
   ['BmcPoweredOff', 'member-dies', { member: 'langara' }],
   ['BmcDriveUnhealthy', 'drive-expects-to-fail', { member: 'orilla', drive: 'Disk.Bay.2' }],
   ['BmcPartUnhealthy', 'module-fails', { member: 'orilla', module: 'P1-DIMMA1' }],
-  ['BmcSystemUnhealthy', 'host-suffers'],
   ['BmcSensorFault', 'chassis-open', { member: 'abydos', state: 'general_chassis_intrusion' }],
   ['BmcFirmwareDiffers', 'firmware-differs', { product: 'SYS-6028U-TR4+' }],
   ['BmcLogCritical', 'log-critical', { member: 'orilla' }],
@@ -93,8 +89,6 @@ const ovn: readonly Row[] = [
   ['OvnTunnelDown', 'tunnel-cut', { member: 'langara', peer: 'orilla' }],
   ['OvnLoadBalancerDown', 'balanced-lost', { vip: '203.0.113.81:443' }],
   ['ConnectionsNearlyFull', 'connections-full', { member: 'orilla' }],
-  ['NatPortsExhausted', 'host-suffers', { member: 'orilla' }],
-  ['OvnGatewayNotPreferred', 'member-dies'],
   ['OvnBackendDown', 'backend-down', { state: 'offline' }],
 ];
 
@@ -134,31 +128,8 @@ const insights: readonly Row[] = [
   ['RouteUnexpected', 'route-unexpected', { prefix: '203.0.113.99/32' }],
   ['RedundancyExhausted', 'member-dies', { part: 'ceph_mon' }],
   ['RedundancyBelowMinimum', 'filesystem-down', { part: 'ceph_mds' }],
-  ['MemberLossNotSurvivable', 'member-dies', { resource: 'ceph_quorum' }],
   ['OsdLossNotSurvivable', 'osd-full', { member: 'orilla', device_class: 'hdd' }],
   ['JoinIncomplete', 'port-unbound', { join: 'port_chassis' }],
-];
-
-/** Alerts with the label `thing`. */
-const findings: readonly Row[] = faults
-  .filter(({ alert, check }) => check && !alert.thingLabels)
-  .map(({ name }) => [name, 'host-suffers', { thing: 'proof' }]);
-
-const hosts: readonly Row[] = [
-  ['BgpdCrashing', 'host-suffers'],
-  ['VrrpFlapping', 'host-suffers'],
-  ['BfdSessionFlapping', 'host-suffers'],
-  ['RpkiCachesGone', 'host-suffers'],
-  ['OvnTunnelFlapping', 'host-suffers'],
-  ['OvnGatewayMoving', 'host-suffers'],
-  ['OvnControllerRecomputing', 'host-suffers'],
-  ['OvnPacketsLost', 'host-suffers'],
-  ['RackwatchStateLost', 'host-suffers'],
-  ['RackwatchStateNotSaved', 'host-suffers'],
-  ['HostDiskNearlyFull', 'host-suffers', { member: 'abydos', mountpoint: '/' }],
-  ['HostClockFree', 'host-suffers', { member: 'langara' }],
-  ['HostZfsPoolUnhealthy', 'host-suffers', { member: 'orilla', zpool: 'local' }],
-  ['HostArrayDegraded', 'host-suffers', { member: 'orilla', device: 'md0' }],
 ];
 
 const lxd: readonly Row[] = [
@@ -223,8 +194,8 @@ const services: readonly Row[] = [
 const monitoring: readonly Row[] = [
   ['Watchdog', 'nothing'],
   ['RackwatchDown', 'rackwatch-stops'],
-  ['RackwatchTooOld', 'host-suffers'],
-  ['RackwatchLabelConflict', 'host-suffers'],
+  ['RackwatchRulesOutdated', 'other-release'],
+  ['RackwatchLabelConflict', 'other-release'],
   ['RackwatchScrapesFailing', 'scrapes-fail'],
   ['RackwatchReplicaDown', 'replica-stops'],
   ['RackwatchConfigReloadFailed', 'bad-configuration'],
@@ -252,20 +223,8 @@ const monitoring: readonly Row[] = [
   ['AlertmanagerMeshBroken', 'mesh-split'],
 ];
 
-/** One entry per alert. An alert without an entry may never fire. */
-export const proofs: readonly Proof[] = [
-  hardware,
-  hosts,
-  ceph,
-  ovn,
-  routing,
-  switches,
-  insights,
-  lxd,
-  services,
-  monitoring,
-  findings,
-]
+/** The alerts that fire in a running rackwatch. The tests of the checks have the others. */
+export const proofs: readonly Proof[] = [hardware, ceph, ovn, routing, switches, insights, lxd, services, monitoring]
   .flat()
   .map(([alert, fault, labels = {}]) => ({ alert, fault, labels }));
 

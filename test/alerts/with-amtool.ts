@@ -254,7 +254,6 @@ export function testAlertmanagerFiles(lab: AlertLab): void {
     [['alertname=BmcPsuFailed', 'severity=warning', 'component=hardware'], 'mail'],
     [['alertname=Outage', 'severity=critical'], 'pager,mail'],
     [['alertname=Outage', 'severity=warning'], 'mail'],
-    [['alertname=BgpTransitLost', 'severity=critical', 'explained=true'], 'nobody'],
     [['alertname=InstanceDisplaced', 'severity=info'], 'digest'],
     [['alertname=SomebodyElses'], 'mail'],
     [['alertname=Odd', 'severity=page'], 'mail'],

@@ -3,20 +3,15 @@ import { expect, test } from 'vitest';
 import type { AlertLab } from '../support/labs/needs.ts';
 import { runPromtool } from '../support/labs/prometheus.ts';
 import { temporaryFile } from '../support/temporary.ts';
-import { isolateTests } from './isolated-tests.ts';
 import { alertsFolder, listShipped } from './shipped.ts';
 
 const ruleFiles = listShipped('rules', '.yml').map((file) => `${alertsFolder}rules/${file}`);
 
-async function expectFileToPass(path: string, lab?: AlertLab): Promise<void> {
-  expect(await runPromtool(['test', 'rules', ...isolateTests(path)], lab)).toContain('SUCCESS');
-}
-
 /** Runs the text of a test file for promtool. */
-export async function expectCasesToPass(text: string, lab?: AlertLab): Promise<void> {
+export async function expectCasesToPass(text: string): Promise<void> {
   const path = temporaryFile('cases.yml');
   writeFileSync(path, text);
-  await expectFileToPass(path, lab);
+  expect(await runPromtool(['test', 'rules', path])).toContain('SUCCESS');
 }
 
 /** Tests the shipped configuration of Prometheus and its rules with promtool of this release. */
@@ -41,6 +36,6 @@ export function testPrometheusFiles(lab: AlertLab): void {
   });
 
   test.each(listShipped('tests', '.yml'))('the tests of promtool pass for %s', async (file) => {
-    await expectFileToPass(`${alertsFolder}tests/${file}`, lab);
+    expect(await promtool('test', 'rules', `${alertsFolder}tests/${file}`)).toContain('SUCCESS');
   });
 }

@@ -10,15 +10,14 @@ import { toReportResponse } from '../../src/http/responses/report.ts';
 import { toServerResponse } from '../../src/http/responses/servers.ts';
 import { toVerdictResponse } from '../../src/http/responses/verdict.ts';
 import { preparePreflight } from '../../src/preflight/preflight.ts';
-import { listDiagnoses } from '../../src/verdict/alerts/diagnoses.ts';
 import { sourcesOfFault } from '../../src/verdict/findings/fault-index.ts';
 import { summariseServers } from '../../src/verdict/incidents/servers.ts';
 import { allFindingsOf } from '../../src/verdict/incidents/verdict.ts';
 import type { LatestResult } from '../../src/verdict/records.ts';
-import { alerts } from '../alerts/shipped.ts';
 import { Serving } from '../archive/serving.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
 import { textOf } from '../ui/render.ts';
+import { listMessages } from '../verdict/alerts/messages.ts';
 import { instance, lxd } from '../verdict/small-cluster.ts';
 import { type Cluster, createCluster, faults, observe } from './clusters/cluster.ts';
 import { createDice } from './clusters/dice.ts';
@@ -29,8 +28,8 @@ import { findingsOf, inputOf } from './judging.ts';
 
 const misplaced = /\b(members?|clusters?|rack|(an)?other servers?|ceph|osds?|ovn|vrrp)\b|--target|\bdefault\//i;
 
-/** A command for an evacuated cluster of one, and names for `rackwatch accept` and of configuration keys. */
-const released = /cluster restore|accept --source=X X--target|\b[A-Z]\w+ '?\w+\.\S+$|under members/gm;
+/** Commands for a cluster of one, and names for `rackwatch accept` and of configuration keys. */
+const released = /cluster restore|`lxc storage info .*`|\b[A-Z]\w+ '?\w+\.\S+$|under members/gm;
 
 const misplacedIn = (texts: readonly string[]) =>
   texts.flatMap((text) => text.split('\n')).filter((line) => misplaced.test(line.replaceAll(released, '')));
@@ -53,7 +52,7 @@ function wordsAfter(healthy: ObservedCluster, faulty: ObservedCluster, member: s
     renderReport(toReportResponse(serving.report())),
     ...findings.map(({ text }) => text),
     ...verdict.parts.map(({ sentence }) => sentence),
-    ...listDiagnoses(result).flatMap(({ affected, cause, hint }) => [cause, hint, affected]),
+    ...listMessages(result).flatMap(({ description, summary }) => [summary, description]),
   ];
 }
 
@@ -125,18 +124,9 @@ test('the alerts that can fire on one server are right for it', () => {
     .filter((fault) => (fault.applies?.(input) ?? true) && sourcesOfFault(fault).some((one) => !absent.includes(one)))
     // Its members are Alertmanagers.
     .filter(({ name }) => name !== 'AlertmanagerMeshBroken');
-  const texts = possible.map(({ action = '', name }) => {
-    const { description, summary, verdict } = alerts.find(({ alert }) => alert === name)?.annotations ?? {};
-    const template = [name, action, summary, description, verdict].join(' | ');
-    const inDefaultProject = template.replaceAll(/(\(|(?:of |in |--)project )\{\{ \$labels.project \}\}/g, ' default/');
-    return inDefaultProject.replaceAll(/\{\{.*?\}\}/gs, 'X');
-  });
+  const texts = possible.map(({ action, alert, name, rule }) =>
+    [name, action, alert.conclusion, rule?.summary, rule?.description].join(' | ').replaceAll(/\{\{.*?\}\}/gs, 'X'),
+  );
   expect(texts.length).toBeGreaterThan(80);
   expect(misplacedIn(texts)).toEqual([]);
-});
-
-test('no message has its cause in the summary and in the description', () => {
-  const naming = (field: string) => alerts.filter(({ annotations }) => annotations[field]?.includes('.Labels.cause'));
-  expect(naming('summary').map(({ alert }) => alert)).toContain('ClusterSilent');
-  expect(naming('description').filter((alert) => naming('summary').includes(alert))).toEqual([]);
 });

@@ -49,14 +49,9 @@ function interceptRequests() {
   return () => [...new Set(spy.mock.contexts.map((client) => (client as HttpClient).endpoint))].toSorted();
 }
 
-describe.each([
-  { command: ['rehearse', 'Outage'], flags: ['--alertmanager'], local: ['http://127.0.0.1:9093'] },
-  {
-    command: ['upgrade-check'],
-    flags: ['--prometheus', '--alertmanager'],
-    local: ['http://127.0.0.1:9090', 'http://127.0.0.1:9093'],
-  },
-])('$command', ({ command, flags, local }) => {
+describe('rehearse', () => {
+  const command = ['rehearse', 'Outage'];
+
   test.each([
     ['the URL', 'me:sesame@', {}, basic('me:sesame')],
     ['a password file', '', { user: 'me', password_file: 'password' }, basic('me:sesame')],
@@ -97,7 +92,7 @@ describe.each([
   test('a flag wins, and its server gets neither the login nor the trust of links', async () => {
     const [linked, flagged] = [await startServer(), await startServer()];
     configure(`https://${linked.host}`, { ca_file: 'ca.crt', token_file: 'password' });
-    const { stderr } = await runCommand(...command, ...flags.flatMap((flag) => [flag, `https://${flagged.host}`]));
+    const { stderr } = await runCommand(...command, '--alertmanager', `https://${flagged.host}`);
     expect(stderr).toMatch(new RegExp(`${flagged.host}.*certificate`));
     expect([linked.requests, flagged.requests]).toEqual([[], []]);
   });
@@ -106,7 +101,7 @@ describe.each([
     const endpoints = interceptRequests();
     enterFolder({ 'rackwatch.yaml': 'sources: { ceph: { managers: ["http://127.0.0.1:1"] } }' });
     expect(await runCommand(...command)).toMatchObject({ code: 1, stderr: 'rackwatch: refused\n' });
-    expect(endpoints()).toEqual(local);
+    expect(endpoints()).toEqual(['http://127.0.0.1:9093']);
   });
 
   test.each([
@@ -120,6 +115,6 @@ describe.each([
       new RegExp(`rackwatch.yaml ${problem}.*links.alertmanager and its login are not known. Trying`),
     );
     expect(stderr).not.toContain('sesame');
-    expect(endpoints()).toEqual(local);
+    expect(endpoints()).toEqual(['http://127.0.0.1:9093']);
   });
 });

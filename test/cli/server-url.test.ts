@@ -15,7 +15,6 @@ test.each([
 });
 
 test.each([
-  ['upgrade-check', '--prometheus', 'http://me:se/same@127.0.0.1:1', '--alertmanager', 'http://me:se/same@127.0.0.1:1'],
   ['rehearse', 'MemberOffline', '--alertmanager', 'http://me:se/same@127.0.0.1:1'],
   ['preflight', 'abydos', '--url', 'http://me:se/same@127.0.0.1:1'],
 ])('%s explains how to write special characters, and does not print the password', async (...command) => {
@@ -26,7 +25,6 @@ test.each([
 });
 
 test.each([
-  [['upgrade-check'], ['--prometheus', '--alertmanager']],
   [['rehearse', 'MemberOffline'], ['--alertmanager']],
   [['preflight', 'abydos'], ['--url']],
 ])('%j sends user and password of the address, and does not print them', async (command, options) => {

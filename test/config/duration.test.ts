@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { createLimits } from '../../src/checks/framework/limits.ts';
 import { duration } from '../../src/config/duration.ts';
 import { loadConfig } from '../../src/config/load.ts';
 import { loadWebConfig } from '../../src/http/web-config.ts';
@@ -59,12 +60,13 @@ test('timers get whole milliseconds, and the rate limit keeps the fraction', () 
 });
 
 test.each([
-  ['90s', '90s'],
-  ['1h30m', '1h30m'],
-  ['30m1h', '1h30m'],
-  ['1.5h', '1h30m'],
-  ['1D', '24h'],
-  ['0', '0s'],
-])('the delay %s is written as %s, which Prometheus accepts', (text, written) => {
-  expect(load(`limits: { CephOsdDown.for: ${text} }`).limits['CephOsdDown.for']).toBe(written);
+  ['90s', 90],
+  ['30m1h', 5400],
+  ['1.5h', 5400],
+  ['1D', 86_400],
+  ['0', 0],
+])('the delay %s has %i seconds', (text, seconds) => {
+  expect(createLimits(load(`limits: { CephOsdDown.for: ${text} }`).limits).delayMsOf('CephOsdDown')).toBe(
+    1000 * seconds,
+  );
 });

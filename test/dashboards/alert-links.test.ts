@@ -1,29 +1,27 @@
 import { parser } from '@prometheus-io/lezer-promql';
 import { expect, test } from 'vitest';
 import { FAULTS_TITLE } from '../../dashboards/src/kit/findings.ts';
-import { hasFindings } from '../../src/checks/framework/alert-series.ts';
+import { hasFindings } from '../../src/checks/framework/definition.ts';
 import { metricsOf } from '../../src/checks/framework/metric-names.ts';
 import { faults, faultsByName } from '../../src/checks/index.ts';
-import { panelId } from '../../src/rules/panel-id.ts';
-import { labelsOfAlert } from '../alerts/alert-labels.ts';
-import { isRightOfSet } from '../alerts/durations.ts';
+import { panelId } from '../../src/rules/dashboards.ts';
+import { linksOf } from '../../src/telemetry/alert-links.ts';
+import { labelNamesOf } from '../../src/verdict/alerts/series.ts';
 import { readShippedRules } from '../alerts/rule-files.ts';
-import { alerts, readShipped } from '../alerts/shipped.ts';
-import { buildCatalogue } from '../support/catalogue.ts';
-import { seriesOf } from '../support/promql.ts';
+import { alerts } from '../alerts/shipped.ts';
+import { isRightOfSet, seriesOf } from '../support/promql.ts';
 import { alertSubjects } from './alert-subjects.ts';
-import { type BuiltDashboard, type BuiltPanel, built, contentPanels } from './built.ts';
+import { type BuiltPanel, built, contentPanels } from './built.ts';
 
-const catalogue = buildCatalogue();
 const recordings = new Map(
   readShippedRules().flatMap(({ rules }) => rules.flatMap(({ expr, record }) => (record ? [[record, expr]] : []))),
 );
 
 /** Recordings that only repeat the helpers below. */
-const SCRAPE_STATE = /^(rackwatch_scrapes:|instance:rackwatch_(scrapes|build_info):)/;
+const SCRAPE_STATE = /^instance:rackwatch_scrapes:/;
 
 /** Families that locate an alert or show whether its source answers. An alert is about them if it uses no others. */
-const HELPERS = ['ALERTS', 'up', 'rackwatch_absence_info', 'rackwatch_build_info', 'rackwatch_target_up'];
+const HELPERS = ['up', 'rackwatch_build_info', 'rackwatch_target_up'];
 
 interface Selection {
   readonly family: string;
@@ -61,18 +59,6 @@ function familiesOf(expr: string): ReadonlySet<string> {
   return new Set(subjects.length > 0 ? subjects : families);
 }
 
-/** Variables of a dashboard that a link can fill with a label of the alert. */
-function variablesFor({ templating }: BuiltDashboard, labels: ReadonlySet<string>): readonly string[] {
-  const linkedNames =
-    /match "\^\(([\w|]+)\)\$" \.Name/.exec(readShipped('templates/links.tmpl'))?.[1]?.split('|') ?? [];
-  const names = templating.list.map(({ name }) => name);
-  // The name of a finding is free text.
-  const isFinding = (name: string) => name === 'name' && labels.has('thing');
-  return linkedNames.filter(
-    (name) => name !== 'cluster' && !isFinding(name) && names.includes(name) && labels.has(name),
-  );
-}
-
 /** Whether a panel shows the series of an alert, and restricts them to the thing that the link selects. */
 function shows(panel: BuiltPanel, families: ReadonlySet<string>, variables: readonly string[]): boolean {
   const selectors = (panel.targets ?? [])
@@ -87,7 +73,7 @@ function shows(panel: BuiltPanel, families: ReadonlySet<string>, variables: read
 
 /** The panel of an alert of findings shows those, or a metric that has the facts of its check. */
 function subjectOf(name: string, expr: string): string {
-  if (/^Rackwatch(TooOld|LabelConflict)$/.test(name)) return 'instance:rackwatch_scrapes:success_ratio3m';
+  if (/^Rackwatch(Down|RulesOutdated|LabelConflict)$/.test(name)) return 'instance:rackwatch_scrapes:success_ratio3m';
   const fault = faultsByName.get(name);
   if (!fault || (name !== 'Outage' && !hasFindings(fault))) return expr;
   if (fault.alert.dashboard[1] === FAULTS_TITLE) return 'rackwatch_finding';
@@ -97,20 +83,24 @@ function subjectOf(name: string, expr: string): string {
 // The dead man's switch has no series.
 test.each(alerts.filter(({ alert }) => alert !== 'Watchdog'))(
   'the link of $alert opens a panel that shows its series, filtered by its labels',
-  ({ alert, annotations, expr, file, labels }) => {
-    const [, dashboard] = built.find(([, { uid }]) => annotations['dashboard_url'] === `/d/${uid}`) ?? [];
-    if (!dashboard) throw new Error(`no such dashboard: ${annotations['dashboard_url']}`);
-    const families = familiesOf(subjectOf(alert, expr));
-    const variables = variablesFor(
-      dashboard,
-      new Set([...labelsOfAlert({ alert, annotations, expr, file, labels }, catalogue), ...Object.keys(labels)]),
+  ({ alert, expr }) => {
+    const fault = faultsByName.get(alert) ?? expect.unreachable();
+    const labels = Object.fromEntries((hasFindings(fault) ? labelNamesOf(fault) : []).map((name) => [name, 'x']));
+    const texts = { summary: '', description: '', verdict: '', sinceMs: 0 };
+    // Only an instance has a project.
+    const firing = { fault, labels: labels['thing'] ? { ...labels, project: '' } : labels, runbook: alert, texts };
+    const { pathname, searchParams } = new URL(linksOf(firing, { grafanaUrl: 'http://grafana' }).dashboard_url);
+    const [, dashboard] = built.find(([, { uid }]) => pathname === `/d/${uid}`) ?? expect.unreachable(pathname);
+    const variables = dashboard.templating.list
+      .map(({ name }) => name)
+      .filter((name) => searchParams.has(`var-${name}`));
+    const suitable = contentPanels(dashboard).filter((panel) =>
+      shows(panel, familiesOf(subjectOf(alert, expr)), variables),
     );
-    const suitableLines = contentPanels(dashboard)
-      .filter((panel) => shows(panel, families, variables))
-      .map(({ id, title }) => `dashboard_panel: "${id}" # ${title}`);
-    const [, rule = ''] = readShipped(`rules/${file}`).split(`- alert: ${alert}\n`);
-    const [line] = /dashboard_panel: .*/.exec(rule.split('\n\n', 1)[0] ?? '') ?? [];
-    expect(suitableLines, `the rule needs one of these lines:\n${suitableLines.join('\n')}\n`).toContain(line);
+    expect(
+      suitable.map(({ id }) => String(id)),
+      suitable.map(({ title }) => title).join(),
+    ).toContain(searchParams.get('viewPanel'));
   },
 );
 

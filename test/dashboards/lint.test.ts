@@ -6,12 +6,12 @@ import { describe, expect, test } from 'vitest';
 import { dashboards } from '../../dashboards/src/index.ts';
 import { datasource } from '../../dashboards/src/kit/query.ts';
 import { isQuickRate } from '../../dashboards/src/kit/rate-window.ts';
+import { faultsByName } from '../../src/checks/index.ts';
 import { sources } from '../../src/sources/index.ts';
-import { isRightOfSet } from '../alerts/durations.ts';
+import { linkedVariables } from '../../src/telemetry/alert-links.ts';
 import { readShippedRules } from '../alerts/rule-files.ts';
-import { alerts, readShipped } from '../alerts/shipped.ts';
 import { buildCatalogue } from '../support/catalogue.ts';
-import { labelsOf, seriesOf } from '../support/promql.ts';
+import { isRightOfSet, labelsOf, seriesOf } from '../support/promql.ts';
 import {
   type BuiltDashboard,
   type BuiltPanel,
@@ -65,7 +65,7 @@ test('no function removes names that distinguish series of LXD and Incus', () =>
 /** Graphs that combine two directions or two systems, or that filter the native metrics. */
 const longGraphs = [
   ...['Top instances by disk', 'Top instances by traffic', 'File systems'],
-  ...['OOM kills and crashes', 'WAN', 'Busiest links', 'Gateway moves', 'Successful scrapes', 'Lost frames'],
+  ...['OOM kills and crashes', 'WAN', 'Busiest links', 'Gateway moves', 'Lost frames'],
 ];
 
 const withoutFallback = (expr: string) => expr.replace(/ or on\(\) rate\(.*? and ignoring\(member\) \w+\{.*?\}/, '');
@@ -78,22 +78,12 @@ test('without its fallback for slow scrapes, the query of a graph has at most 44
   expect(new Set(titles)).toEqual(new Set(longGraphs));
 });
 
-test('alerts link to existing dashboards and variables', () => {
-  for (const { alert, annotations } of alerts) {
-    const link = annotations['dashboard_url'] ?? '';
-    // The mail templates and `rackwatch rules --dashboards` add variables and time.
-    const [, uid = ''] = /^\/d\/([a-z-]+)$/.exec(link) ?? [];
-    expect(uids, `${alert}: ${link}`).toContain(uid);
-  }
-});
-
 test('links set every variable', () => {
-  const linkedVariables =
-    /match "\^\(([\w|]+)\)\$" \.Name/.exec(readShipped('templates/links.tmpl'))?.[1]?.split('|') ?? [];
   const variables = built.flatMap(([, { templating }]) => templating.list.filter(({ type }) => type === 'query'));
   const names = new Set(variables.map(({ name }) => name).filter((name) => name !== 'job'));
-  // No alert has this label.
+  // No alert has the first label, and the second one comes from the configuration.
   names.delete('probe');
+  names.delete('cluster');
   expect(linkedVariables.toSorted()).toEqual([...names].toSorted());
 });
 
@@ -106,8 +96,7 @@ test.each([
   ['AlertmanagerNotificationsFailing', 'alertmanager_notification_requests_failed_total'],
   ['PrometheusAlertsDropped', 'prometheus_notifications_dropped_total'],
 ])('the link of %s opens a panel with %s', (name, family) => {
-  const link = alerts.find(({ alert }) => alert === name)?.annotations['dashboard_url'];
-  const [, dashboard] = built.find(([, { uid }]) => link === `/d/${uid}`) ?? [];
+  const [, dashboard] = built.find(([, { uid }]) => uid === faultsByName.get(name)?.alert.dashboard[0]) ?? [];
   expect(dashboard && targetsOf(dashboard).some(({ expr }) => expr.includes(family))).toBe(true);
 });
 
@@ -191,9 +180,7 @@ describe.each(built)('%s', (_, dashboard) => {
       expect(unfilteredSelectorsIn(target.expr)).toEqual([]);
       // Panels over a long range must not skip samples between two points, unless they show a mean over a set time.
       if (target.range && !isQuickRate(target.expr))
-        expect(fixedRatesIn(target.expr).filter((rate) => !recordedRates.has(rate) && !means.includes(rate))).toEqual(
-          [],
-        );
+        expect(fixedRatesIn(target.expr).filter((rate) => !means.includes(rate))).toEqual([]);
     },
   );
 });
@@ -207,18 +194,13 @@ const fixedRatesIn = (expression: string): string[] =>
 /** Graphs that keep their window in every time range. */
 const means = [
   ...['sum', 'count'].map((part) => `rackwatch_ceph_osd_operation_latency_seconds_${part}[5m]`),
+  ...['lxd', 'incus'].flatMap((server) =>
+    ['receive', 'transmit'].map((way) => `${server}_link_${way}_bytes_total[5m]`),
+  ),
   'node_cpu_seconds_total[5m]',
   'ifHCInOctets[8m15s]',
   'ifHCOutOctets[8m15s]',
 ];
-
-const recordedRates = new Set(
-  readShippedRules().flatMap(({ rules }) =>
-    rules.flatMap(({ expr, record }) =>
-      record?.includes(':rate') || /(ratio|mean)5m$/.test(record ?? '') ? fixedRatesIn(expr) : [],
-    ),
-  ),
-);
 
 function problemsOf(panel: BuiltPanel): string[] {
   const defaults = panel.fieldConfig?.defaults ?? {};

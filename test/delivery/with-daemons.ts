@@ -19,7 +19,7 @@ async function setUp(lab: AlertLab) {
     text
       .replaceAll(/127\.0\.0\.1:909[03]/g, new URL(alertmanager.url).host)
       .replaceAll(/(?<=_(interval|timeout): )1[25]s/g, '2s')
-      .replaceAll(/ +- rules\/(?!rackwatch).*\n/g, ''),
+      .replaceAll(/ +- rules\/(?!rackwatch|faults).*\n/g, ''),
   );
   const startScraping = async () => {
     // Prometheus drops the alerts of its first five seconds, in which it has not discovered Alertmanager.
@@ -68,7 +68,7 @@ export function testDelivery(lab: AlertLab): void {
     expect(faults()).toEqual(['Alertmanager and Prometheus run another configuration than rackwatch']);
   });
 
-  test('silenced and inhibited alerts leave the headline, and a silenced Watchdog is still proof', async () => {
+  test('silenced alerts leave the headline, and a silenced Watchdog is still proof', async () => {
     const { alertmanager, app, pass } = await setUp(lab);
     const fire = (alertname: string, component: string, severity = 'warning') =>
       post(alertmanager, [{ labels: { alertname, component, severity, cluster: 'rackwatch' } }]);
@@ -79,7 +79,7 @@ export function testDelivery(lab: AlertLab): void {
     await fire('RackwatchLogLost', 'rackwatch');
     await alertmanager.amtool('silence', 'add', '--author=ops', '--comment=known', 'component=rackwatch');
     await expectHeadline('An alert is firing: LinkBusy.');
-    await fire('MemberInMaintenance', 'lxd', 'none');
+    await alertmanager.amtool('silence', 'add', '--author=ops', '--comment=known', 'alertname=LinkBusy');
     await expectHeadline('All is well.');
     expect(app.delivery.state?.alertmanager).toBe('works');
   });

@@ -5,7 +5,6 @@ import { buildServer } from '../../src/http/server.ts';
 import { listCopies } from '../../src/model/instances/upkeep.ts';
 import { listVolumes } from '../../src/model/storage/volumes.ts';
 import { sources } from '../../src/sources/index.ts';
-import { alerts, resolveRecordings } from '../alerts/shipped.ts';
 import { finish, retry, startSimulatedTime, stopSimulatedTime } from '../support/scenarios/simulated-time.ts';
 import { failuresOf, watch } from './watch.ts';
 
@@ -20,17 +19,6 @@ test('the rack has simulated targets for every source', async () => {
       .sort(),
   );
 });
-
-/**
- * Counters that alerts use, as `name` and `label="value"`. Without those of other programs and of Incus, and those that
- * are selected by patterns.
- */
-const countedByAlerts = alerts.flatMap(({ expr }) =>
-  [...resolveRecordings(expr).matchAll(/\b(?:increase|rate)\((\w+)(?:\{([^}]*)\})?\[/g)].flatMap(
-    ([, name = '', matchers = '']) =>
-      /^(prometheus|alertmanager|node|incus)_/.test(name) ? [] : [[name, ...(matchers.match(/\w+="[^"]*"/g) ?? [])]],
-  ),
-);
 
 // This end-to-end test stays in `npm test`. The others are in test/integration.
 test('every collector of every source succeeds on the rack, and /metrics has their samples', async () => {
@@ -57,11 +45,6 @@ test('every collector of every source succeeds on the rack, and /metrics has the
     expect(listVolumes(facts)[0]?.id).toBe('home/hdd/nas-data');
     const mail = listVolumes(facts).find(({ id }) => id === 'infra/mail');
     expect(Number(mail?.usedBytes) / Number(mail?.sizeBytes)).toBeCloseTo(0.78, 1);
-    // A counter that appears with its first event has not increased.
-    const lines = page.split('\n');
-    const isThere = (parts: readonly string[]) => lines.some((line) => parts.every((part) => line.includes(part)));
-    expect(countedByAlerts.length).toBeGreaterThan(10);
-    expect(countedByAlerts.filter((parts) => !isThere(parts))).toEqual([]);
     expect(page.match(/^lxd_link_up\{.*role="wan"\} 1$/gm)).toHaveLength(3);
   } finally {
     await finish(server.close());

@@ -91,12 +91,13 @@ test.each([
 });
 
 test('shows alerts by severity with their runbooks, and escapes their text', async () => {
+  const repeating = alert('TargetSilent', 'warning', { summary: 'repeats a card' });
   answers = {
     '/api/v2/alerts': [
       alert('Later', 'warning', { summary: '<script>1</script>', runbook_url: 'javascript:alert(1)' }),
       alert('First', 'critical', { summary: 'all is lost', runbook_url: 'https://runbooks.example.net/First.md' }),
       alert('Watchdog', 'none'),
-      alert('TargetSilent', 'warning', { summary: 'repeats a card' }),
+      { ...repeating, labels: { ...repeating.labels, alert_id: '1' } },
       alert('CephScrubDisabled', 'info', { runbook_url: '/runbooks/CephScrubDisabled.md' }),
     ],
   };

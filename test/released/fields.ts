@@ -18,5 +18,6 @@ export function listFields(value: unknown, path = '', fields = new Set<string>()
 /** The fields of a recording in `interface/fields/` that are gone or have another type, although no upgrade step names them. */
 export const listLostFields = (recording: string, current: ReadonlySet<string>): readonly string[] =>
   linesOf(INTERFACE, `fields/${recording}.txt`).filter(
-    (field) => !current.has(field) && !isAnnounced(field.replace(/: .*/, '')),
+    (field) =>
+      !current.has(field) && !isAnnounced(field.replace(/: .*/, '')) && !isAnnounced(field.replace(/\[\].*/, '')),
   );

@@ -19,5 +19,10 @@ export const isAnnounced = (name: string): boolean => announced.has(name);
 export function listSilentlyRemoved(released: readonly string[], current: Iterable<string>): readonly string[] {
   if (released.length === 0) throw new Error('the recording is empty');
   const existing = new Set(current);
-  return released.filter((name) => !existing.has(name) && !isAnnounced(name));
+  // A step that removes a command or a key also covers its options, or the keys below it.
+  const isGoneWithParent = (name: string) => {
+    const parent = name.replace(/[. ][^. ]+$/, '');
+    return isAnnounced(parent) && ![...existing].some((other) => other.startsWith(parent));
+  };
+  return released.filter((name) => !existing.has(name) && !isAnnounced(name) && !isGoneWithParent(name));
 }

@@ -31,9 +31,9 @@ test('any text stays text in a label, an annotation and a comment', async () => 
 test('each file defines its shared annotations once, with anchors of its own', () => {
   const text = toYaml([], files);
   const anchors = [...text.matchAll(/^ +\w+: &(\S+)/gm)].map(([, name]) => name);
-  expect(anchors).toEqual(expect.arrayContaining(['frr-verdict', 'lxd-verdict', 'lxd-end_reason']));
+  expect(anchors).toEqual(expect.arrayContaining(['texts', 'rackwatch-last_seen', 'bmc-probe-last_seen']));
   expect(new Set(anchors).size).toBe(anchors.length);
-  expect(text.match(/rackwatch finds no outage/g)).toHaveLength(files.length);
+  expect(text.match(/\.Labels\.summary/g)).toHaveLength(1);
 });
 
 test('the anchors are still defined if the first alerts are left out', () => {
@@ -42,11 +42,4 @@ test('the anchors are still defined if the first alerts are left out', () => {
     groups: file.groups.map((group) => ({ ...group, rules: group.rules.slice(-2) })),
   }));
   expect(parse(toYaml([], shortened))).toEqual({ groups: shortened.flatMap(groupsOf) });
-});
-
-test('an empty file and an empty group have empty lists', () => {
-  const file = { name: 'a', comment: [], groups: [] };
-  expect(parse(toYaml([], [file]))).toEqual({ groups: [] });
-  const groups = [{ name: 'a', rules: [] }];
-  expect(parse(toYaml([], [{ ...file, groups }]))).toEqual({ groups });
 });

@@ -36,7 +36,6 @@ export const serverFamilies: Readonly<Record<string, readonly string[]>> = {
     'id',
     'absent',
     'maintenance',
-    'explained',
     'outage',
   ],
   prometheus_rule_evaluation_failures_total: ['rule_group'],
@@ -116,15 +115,18 @@ function cephLabels(): Map<string, Set<string>> {
 }
 
 interface RuleFile {
-  readonly groups: readonly { readonly rules: readonly { readonly record?: string; readonly expr: string }[] }[];
+  readonly groups: readonly {
+    readonly rules: readonly { readonly record?: string; readonly expr: string; readonly labels?: object }[];
+  }[];
 }
 
 function recorded(catalogue: Map<string, ReadonlySet<string>>): void {
   const folder = new URL('../../alerts/rules/', import.meta.url);
   for (const file of readdirSync(folder).filter((name) => !name.startsWith('compat-'))) {
-    const { groups } = parse(readFileSync(new URL(file, folder), 'utf8')) as RuleFile;
-    for (const { expr, record } of groups.flatMap(({ rules }) => rules)) {
-      if (record !== undefined) catalogue.set(record, labelsOf(expr, catalogue).labels);
+    const { groups } = parse(readFileSync(new URL(file, folder), 'utf8'), { maxAliasCount: -1 }) as RuleFile;
+    for (const { expr, labels = {}, record } of groups.flatMap(({ rules }) => rules)) {
+      if (record !== undefined)
+        catalogue.set(record, labelsOf(expr, catalogue).labels.union(new Set(Object.keys(labels))));
     }
   }
 }

@@ -108,3 +108,9 @@ export function seriesOf(selector: SyntaxNode, text: (node: SyntaxNode) => strin
 }
 
 const unquoted = (text: (node: SyntaxNode) => string) => (node: SyntaxNode) => text(node).slice(1, -1);
+
+/** Whether the node follows `and` or `unless`, and so only filters. */
+export function isRightOfSet({ from, parent }: SyntaxNode): boolean {
+  const isSet = parent?.name === 'BinaryExpr' && (parent.getChild('And') ?? parent.getChild('Unless'));
+  return Boolean(isSet) && parent?.firstChild?.from !== from;
+}

@@ -1,11 +1,7 @@
 import { expect, test } from 'vitest';
-import { hasFindings } from '../../src/checks/framework/alert-series.ts';
-import { faults } from '../../src/checks/index.ts';
-import { judgedByPrometheus } from '../../src/demo/scenarios/index.ts';
 import { buildServer } from '../../src/http/server.ts';
 import { quietDemo } from '../http/demo-stage.ts';
 import { appOf } from '../http/fake-source.ts';
-import { expectations } from '../support/scenarios/expectations.ts';
 import { textOf } from './render.ts';
 
 const form = { 'content-type': 'application/x-www-form-urlencoded' };
@@ -24,17 +20,6 @@ test('a button starts a scenario, and the page describes it', async () => {
   expect((await server.inject('/?follow')).body).toContain('<meta http-equiv="refresh" content="5"/>');
   await server.inject({ method: 'POST', url: '/demo/reset', headers: form, payload: '' });
   expect(demo.asked).toEqual(['play psu-fails', 'reset']);
-  await server.close();
-});
-
-test('the banner says of each scenario without a check that only Prometheus judges it', async () => {
-  const latestRun = { scenario: { name: '' }, log: [] };
-  const server = buildServer(appOf({ demo: { ...quietDemo(), judgedByPrometheus, latestRun } }));
-  for (const [name, [alert]] of Object.entries(expectations)) {
-    latestRun.scenario.name = name;
-    const isJudged = faults.some((fault) => fault.name === alert && hasFindings(fault));
-    expect((await server.inject('/')).body.includes('Only Prometheus detects this fault'), name).toBe(!isJudged);
-  }
   await server.close();
 });
 

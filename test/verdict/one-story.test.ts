@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { faults } from '../../src/checks/index.ts';
 import { DAY_MS } from '../../src/engine/units.ts';
 import { toVerdictResponse } from '../../src/http/responses/verdict.ts';
-import { listDiagnoses } from '../../src/verdict/alerts/diagnoses.ts';
 import { computeVerdict, listLostInstances, type Verdict } from '../../src/verdict/incidents/verdict.ts';
 import { inputOf } from '../checks/judging.ts';
 import type { ObservedCluster } from '../insights/targets.ts';
+import { listMessages } from './alerts/messages.ts';
 import { ceph, instance, lxd, provider } from './small-cluster.ts';
 
 // test/labs/checks/one-story.ts compares all outputs in each scenario of the demo. These are cases that it lacks.
@@ -15,7 +15,7 @@ function judge(observed: ObservedCluster, previous?: Verdict, nowMs = 0) {
   const input = { ...bare, rows: bare.services.rows };
   const verdict = computeVerdict(input, previous);
   const lost = listLostInstances(verdict).map(({ name }) => name);
-  return { ...verdict, verdict, lost, diagnoses: listDiagnoses({ input, verdict }) };
+  return { ...verdict, verdict, lost, messages: listMessages({ input, verdict }) };
 }
 
 const network = (name: string, ipv6: object = {}) => ({
@@ -81,12 +81,11 @@ describe('a lost quorum', () => {
   };
 
   test('names the voters, and counts the running instances on Ceph', () => {
-    const { diagnoses, headline } = judge({ ...lxd(facts), ...storage });
+    const { messages, headline } = judge({ ...lxd(facts), ...storage });
     expect(headline).toBe('2 monitors are down (b and c), and Ceph has no quorum, so 2 instances hang.');
-    expect(diagnoses.find(({ alert }) => alert === 'CephQuorumLost')).toMatchObject({
-      cause: '2 monitors are down (b and c)',
-      affected: 'p/db and p/web',
-    });
+    expect(messages.find(({ alert }) => alert === 'CephQuorumLost')?.description).toMatch(
+      /^Cause: 2 monitors are down \(b and c\)\..* Affected: p\/db and p\/web\.$/,
+    );
   });
 
   test('begins with the loss of the second monitor', () => {
@@ -97,8 +96,8 @@ describe('a lost quorum', () => {
   });
 
   test('names all voters if they are missing for different reasons', () => {
-    const { diagnoses } = judge({ ...lxd(facts, { b: 'offline' }), ...storage });
-    expect(diagnoses.find(({ alert }) => alert === 'CephQuorumLost')?.hint).toBe('The quorum lacks b and c');
+    const { messages } = judge({ ...lxd(facts, { b: 'offline' }), ...storage });
+    expect(messages.find(({ alert }) => alert === 'CephQuorumLost')?.description).toContain('The quorum lacks b and c');
   });
 });
 

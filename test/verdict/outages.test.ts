@@ -23,8 +23,8 @@ function serve(stateFile = temporaryFile('state')) {
       return evaluator.reportAlerts([]) ?? expect.unreachable();
     };
     for (let passed = 15; passed < seconds; passed += 15) read();
-    const { alerts, isStarting, openOutages } = read();
-    const explained = alerts.filter(({ inhibitedBy }) => inhibitedBy).map(({ fault }) => fault.name);
+    const { active, isStarting, openOutages } = read();
+    const explained = active.filter(({ inhibitedBy }) => inhibitedBy).map(({ fault }) => fault.name);
     return { open: openOutages, isComplete: !isStarting, explained };
   };
   const stepClock = (stepMs: number) => {
@@ -164,7 +164,7 @@ test('a scrape every two minutes still gets the end of an outage, also beside a 
       evaluator.update(viewsOf(structuredClone(observed)), nowMs);
       evaluator.reportAlerts([]);
     }
-    return evaluator.reportAlerts([])?.exposedOutages.map(({ endReason }) => endReason?.reason);
+    return evaluator.reportAlerts([])?.recentOutages.map(({ endReason }) => endReason?.reason);
   };
   expect(scrapeAfter(withWeb(crashed), 120)).toEqual([undefined]);
   expect(scrapeAfter(withWeb(), 120)).toEqual(['repaired']);

@@ -69,15 +69,17 @@ test('the next state depends on its arguments alone, and leaves the last state a
   expect([...outages]).toEqual(expect.arrayContaining(['instance.p.web', 'server.b']));
 });
 
-test.each([3_600_000, -3_600_000])('the period of an ended alert moves with a clock step of %d ms', (stepMs) => {
+test.each([3_600_000, -3_600_000])('the times of an ended alert move with a clock step of %d ms', (stepMs) => {
   const { evaluator, hold, stepClock } = serve();
-  const listPeriods = () => evaluator.reportAlerts([])?.periods.map(({ fromMs, toMs }) => [fromMs, toMs]);
-  hold(crashed, 60);
+  const listPeriods = () =>
+    evaluator.reportAlerts([])?.firing.map(({ endedAtMs, texts }) => [texts.sinceMs, endedAtMs]);
+  const idle = { ...crash, stopReason: undefined };
+  hold(lxd({ instances: [instance('web', 'a', idle)] }), 360);
   hold(healthy, 60);
   const [[fromMs = 0, toMs = 0] = []] = listPeriods() ?? [];
   stepClock(stepMs);
-  hold(healthy, 780);
+  hold(healthy, 105);
   expect(listPeriods()).toEqual([[fromMs + stepMs, toMs + stepMs]]);
-  hold(healthy, 120);
+  hold(healthy, 30);
   expect(listPeriods()).toEqual([]);
 });

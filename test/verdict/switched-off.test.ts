@@ -1,13 +1,11 @@
 import { expect, test } from 'vitest';
-import { hasFindings } from '../../src/checks/framework/alert-series.ts';
 import { createLimits } from '../../src/checks/framework/limits.ts';
 import { faults } from '../../src/checks/index.ts';
 import { limitsConfig } from '../../src/config/limits.ts';
 import { preparePreflight } from '../../src/preflight/preflight.ts';
-import { renderRules } from '../../src/rules/render.ts';
 import { allFindingsOf, findingsOf, type Verdict } from '../../src/verdict/incidents/verdict.ts';
 import type { LatestResult } from '../../src/verdict/records.ts';
-import { lacksPromql, readShipped } from '../alerts/shipped.ts';
+import { parseRules, readShipped } from '../alerts/shipped.ts';
 import { cluster } from '../checks/probes/cluster.ts';
 import { createFolder } from '../cli/configure/folder.ts';
 import { runCommand } from '../cli/run-command.ts';
@@ -32,35 +30,30 @@ const node = (availableBytes: number) => [
 const names = faults.map(({ name }) => name);
 const switchable = names.filter((name) => limitsConfig.safeParse({ [name]: false }).success);
 
-test('exactly Watchdog, Outage and the alerts that mute others cannot be switched off', () => {
-  const muting = readShipped('alertmanager.yml').match(/(?<=source_matchers: .*["|])[A-Z]\w+/g) ?? [];
-  const covering = faults.flatMap(({ alert }) => alert.coveredBy ?? []);
+test('the alerts of Prometheus, Outage and the alerts that explain an absence cannot be switched off', () => {
+  const ofPrometheus = faults.filter(({ rule }) => rule).map(({ name }) => name);
   expect(new Set(names.filter((name) => !switchable.includes(name)))).toEqual(
-    new Set(['Watchdog', 'Outage', ...muting, ...covering]),
+    new Set([
+      ...ofPrometheus,
+      'Outage',
+      'MemberOffline',
+      'MemberHealedAway',
+      'EvacuatedMemberUnreachable',
+      'MemberInMaintenance',
+    ]),
   );
 });
 
-test('the switches remove all PromQL of their alerts, and leave the findings to rackwatch', () => {
-  const left = renderRules({ limits: limitsWithout(switchable) }).filter(({ alert }) =>
-    switchable.some((name) => name === alert),
-  );
-  expect(left.filter((rule) => !lacksPromql(rule))).toEqual([]);
-  expect(left).toHaveLength(faults.filter((fault) => hasFindings(fault) && switchable.includes(fault.name)).length);
-});
-
-test.each([false, 'off', 'No'])('configure and rules omit an alert that is %s', async (value) => {
+test.each([false, 'off', 'No'])('an alert that is %s leaves the rules as they are', async (value) => {
   const { file, read } = createFolder({ limits: { CephOsdSlow: value, CephScrubDisabled: value } });
   await runCommand('configure', '--config', file);
-  for (const text of [read('alerts/rules/ceph.yml'), (await runCommand('rules', '--config', file)).stdout]) {
-    expect(text).toContain('alert: CephOsdDown');
-    expect(text).not.toMatch(/alert: (CephOsdSlow|CephScrubDisabled)/);
-  }
+  expect(parseRules(read('alerts/rules/faults.yml'))).toEqual(parseRules(readShipped('rules/faults.yml')));
 });
 
 test.each([
-  ['Watchdog', false, 'cannot be switched off, because it proves'],
-  ['MemberOffline', 'off', 'cannot be switched off, because it mutes'],
-  ['RackwatchDown', false, 'cannot be switched off, because it mutes'],
+  ['Watchdog', false, 'remove this key: Prometheus judges this alert'],
+  ['MemberOffline', 'off', 'cannot be switched off, because it explains'],
+  ['RackwatchDown.for', '5m', 'remove this key: Prometheus judges this alert'],
   ['InstanceDown', 5, 'this alert has no threshold'],
   ['instancedown', false, 'unknown key: did you mean InstanceDown?'],
   ['CephOsdNearlyFull', 80, 'must be at most 1'],
@@ -70,17 +63,14 @@ test.each([
   expect([code, stderr]).toEqual([1, expect.stringContaining(`limits.${key}: ${message}`)]);
 });
 
-test('the fault is no finding, is listed as not monitored, and stops a rule that is still loaded', () => {
+test('the fault is no finding, is listed as not monitored, and has no alert', () => {
   const { evaluator, read } = watchWithout('InstanceDown');
   const verdict = read(lxd({ instances: [{ ...guest('web'), autostart: true }] }), 3);
   expect([verdict.state, checksOf(verdict)]).toEqual(['ok', []]);
   expect(textOf(renderRecords('/monitoring', evaluator.records))).toContain(
     'InstanceDown Reason: the configuration switches it off',
   );
-  expect(evaluator.reportAlerts([])).toMatchObject({
-    alerts: [],
-    silenced: [{ alert: 'InstanceDown', labels: { name: 'web' } }],
-  });
+  expect(evaluator.reportAlerts([])).toMatchObject({ active: [], firing: [] });
 });
 
 test('preflight has the same answer, also after the source has stopped', () => {

@@ -61,11 +61,22 @@ async function startRack(members) {
   };
 }
 
-/** The complete page of a cluster of this size. @param useConfig is called while the files of the configuration exist */
+/** `/metrics` of a rackwatch that has started. In a cluster, a server is down, and its outage fires. */
 export async function readPage(members, useConfig) {
   const rack = await startRack(members);
   const rackwatch = await serve(rack.config);
-  const { text } = await readCompletePage(rackwatch);
+  await readCompletePage(rackwatch);
+  const readUntil = async (series) => {
+    for (; ; await delay(1000)) {
+      const text = (await rackwatch.read()).toString('latin1');
+      if (text.includes(`\n${series}{`)) return text;
+    }
+  };
+  let text = await readUntil('rackwatch_alerts_rank');
+  if (members > 1) {
+    rack.killMember('langara');
+    text = await readUntil('rackwatch_alert_firing_timestamp_seconds');
+  }
   useConfig?.(rack.config);
   await rackwatch.stop();
   await rack.stop();

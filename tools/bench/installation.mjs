@@ -9,7 +9,11 @@ import { LATEST_RELEASE, requireRelease, root } from './release.mjs';
 import { get, INTERVAL_MS, SCRAPES, serve, simulate, WARM_UP_SCRAPES } from './serve-load.mjs';
 import { programOfImage } from './shipped.mjs';
 
-const sizes = { 'reference cluster': {}, 'one server': { members: 1 } };
+const clusters = {
+  'reference cluster': {},
+  'reference cluster with a dead server': { deadMember: 'langara' },
+  'one server': { size: { members: 1 } },
+};
 
 export const needs = ['prometheus', 'alertmanager'];
 
@@ -18,11 +22,11 @@ export async function run(report) {
   const builds = [root, requireRelease(LATEST_RELEASE.commit)];
   const [pairs, stops] = [[], []];
   try {
-    for (const size of Object.values(sizes))
-      pairs.push([await install(builds[0], size, stops), await install(builds[1], size, stops)]);
+    for (const cluster of Object.values(clusters))
+      pairs.push([await install(builds[0], cluster, stops), await install(builds[1], cluster, stops)]);
     await delay(WARM_UP_SCRAPES * INTERVAL_MS);
     const results = await Promise.all(pairs.map((pair) => Promise.all(pair.map(measure))));
-    for (const [index, name] of Object.keys(sizes).entries()) compare(report, name, ...results[index]);
+    for (const [index, name] of Object.keys(clusters).entries()) compare(report, name, ...results[index]);
   } finally {
     for (const stop of stops.toReversed()) await stop();
   }
@@ -40,14 +44,16 @@ function compare(report, name, current, released) {
       `${list(current)}; ${LATEST_RELEASE.version}: ${list(released)}`,
     );
   }
+  for (const [index, { cpuMs, program }] of current.costs.entries())
+    report(`${name}: CPU time of ${program}`, cpuMs / released.costs[index].cpuMs, unit);
   report(`${name}: series in Prometheus`, current.series / released.series, unit, String(current.series));
 }
 
-async function install(build, size, stops) {
+async function install(build, cluster, stops) {
   const { env, flags, main, node } = programOfImage(build);
   const [prometheus, alertmanager] = [`127.0.0.1:${await freePort()}`, `127.0.0.1:${await freePort()}`];
   const links = { prometheus: `http://${prometheus}`, alertmanager: `http://${alertmanager}` };
-  const config = { ...(await simulate({ size }, stops)), links };
+  const config = { ...(await simulate(cluster, stops)), links };
   const { file, pid } = await serve({ command: [node, ...flags, main], env }, config, stops);
   const etc = await configure(build, file);
   const text = readFileSync(`${etc}/prometheus.yml`, 'utf8');

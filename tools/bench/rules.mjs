@@ -9,13 +9,12 @@ import { readPage } from './fleet.mjs';
 import { exactCpuMsOf, freePort } from './process.mjs';
 import { scaled } from './short.mjs';
 
-/** Measures the CPU time of the rules: that of a real Prometheus with them, less that of one without, on the same week of samples. */
+/** Measures the CPU time of the rules: that of a real Prometheus with them, less that of one without, on the same day of samples. */
 
 const SIZES = (process.env.BENCH_MEMBERS ?? scaled('1,3', '3')).split(',').map(Number);
 const INTERVAL_S = scaled(15, 1);
-/** Four minutes, in which the rules about the history run once. */
 const ROUNDS = scaled(16, 2);
-const MAX_PAST_S = scaled(7 * 86_400, 60);
+const MAX_PAST_S = scaled(86_400, 60);
 const root = join(import.meta.dirname, '../..');
 
 export const needs = ['prometheus'];
@@ -30,7 +29,7 @@ export async function run(report) {
     await once(server.listen(0, '127.0.0.1'), 'listening');
     try {
       const [none, withRules] = await measure(home, page, `127.0.0.1:${server.address().port}`);
-      const name = members === 1 ? 'one server' : `${members} members`;
+      const name = members === 1 ? 'one server' : `${members} members, of which one is down`;
       const note = `every ${INTERVAL_S} s; Prometheus needs ${Math.round(none)} ms without them`;
       report(`${name}: rules of configure`, withRules - none, 'ms CPU', note);
     } finally {

@@ -47,10 +47,12 @@ export async function measureServers(programs) {
   }
 }
 
-export async function simulate({ size = {} }, stops) {
+/** `deadMember` dies during the warm-up, after rackwatch has seen it working. */
+export async function simulate({ size = {}, deadMember }, stops) {
   const rack = fork(join(import.meta.dirname, 'fleet-rack.mjs'), [JSON.stringify(size)]);
   stops.push(() => rack.disconnect());
   const [config] = await once(rack, 'message');
+  if (deadMember) setTimeout(() => rack.send({ what: 'kill', member: deadMember }), 6 * INTERVAL_MS).unref();
   return config;
 }
 

@@ -10,7 +10,7 @@ const informativeMetrics = `
   lxd_project_images lxd_project_images_size_bytes lxd_network_forwards lxd_network_load_balancers lxd_operations_running
   lxd_events_connected rackwatch_lifecycle_events_total lxd_link_receive_packets_total lxd_link_transmit_packets_total
   lxd_link_mtu_bytes rackwatch_layer_unread rackwatch_member_fan_speed_rpm
-  rackwatch_instance_cpu_seconds_total rackwatch_instance_cpu_limit_cores rackwatch_member_cpus
+  rackwatch_instance_cpu_seconds_total rackwatch_instance_cpu_limit_cores rackwatch_member_cpus rackwatch_member_cpu_seconds_total
   rackwatch_instance_network_receive_bytes_total rackwatch_instance_network_transmit_bytes_total
   rackwatch_instance_disk_read_bytes_total rackwatch_instance_disk_written_bytes_total
   rackwatch_member_memory_used_upper_bound_bytes
@@ -87,11 +87,11 @@ const informativeMetrics = `
   rackwatch_member_maintenance_phase rackwatch_member_maintenance_start_timestamp_seconds rackwatch_route_expected
   rackwatch_impossible_samples rackwatch_untold rackwatch_collector_duration_seconds rackwatch_snapshot_series rackwatch_insight_duration_seconds
   rackwatch_verdict rackwatch_finding_since_timestamp_seconds rackwatch_preflight_ready rackwatch_expected_things
-  rackwatch_verdict_instances_down rackwatch_alert_last_seen_timestamp_seconds rackwatch_utc_offset_seconds
+  rackwatch_verdict_instances_down rackwatch_utc_offset_seconds
   rackwatch_planned_work_end_timestamp_seconds rackwatch_incident_since_timestamp_seconds rackwatch_finding_incident_rank
 `;
 
-/** Metrics that no alert reads. Each key is the alert that reports the same fault from other metrics. */
+/** Metrics that no definition has in its `metrics`. Each key is the alert that reports the same fault from other metrics. */
 const metricsByAlert = {
   CephDataStale: 'rackwatch_ceph_data_stale_state rackwatch_ceph_data_age_seconds rackwatch_ceph_monitors_asked',
   CephManagersConflict: 'rackwatch_ceph_witness_conflict_state rackwatch_ceph_manager_differences',
@@ -110,7 +110,7 @@ const metricsByAlert = {
   CephOsdDown: 'rackwatch_ceph_osd_in',
   CephOsdNearlyFull: `
     rackwatch_ceph_osd_used_bytes rackwatch_ceph_cluster_used_ratio rackwatch_ceph_device_class_used_ratio`,
-  CephOsdSlow: 'rackwatch_ceph_osd_apply_latency_seconds',
+  CephOsdSlow: 'rackwatch_ceph_osd_apply_latency_seconds rackwatch_ceph_osd_operation_latency_seconds',
   OvnDatabaseServerCutOff: 'ovn_raft_status ovn_raft_role',
   OvnDatabaseMemberDead: 'ovn_raft_peer_last_message_age_seconds',
   OvnNorthdStuck: 'ovn_sb_cfg ovn_northd_overdue_changes ovn_northd_delay_seconds',
@@ -132,6 +132,17 @@ const metricsByAlert = {
   BmcSensorCritical: `
     bmc_temperature_celsius bmc_fan_speed_rpm bmc_fan_speed_ratio bmc_voltage_volts bmc_current_amperes bmc_sensor_value`,
   BmcPsuInputLost: 'bmc_psu_input_volts',
+  BmcDriveUnhealthy: 'bmc_drive_health bmc_drive_life_left_ratio',
+  BmcPartUnhealthy: `
+    bmc_memory_health bmc_processor_health bmc_storage_controller_health bmc_volume_health bmc_battery_health
+    bmc_manager_health bmc_pcie_device_health bmc_network_adapter_health bmc_nic_health bmc_redundancy_health`,
+  BmcSystemUnhealthy: 'bmc_system_health bmc_chassis_health',
+  BmcSensorFault: 'bmc_discrete_state',
+  BmcSilent: 'bmc_up',
+  HaproxyNoServers: 'haproxy_backend_status',
+  HaproxySessionsNearLimit: `
+    haproxy_process_current_connections haproxy_process_max_connections haproxy_frontend_current_sessions
+    haproxy_frontend_limit_sessions`,
   DriveFailing: 'rackwatch_drive_healthy rackwatch_drive_errors',
   DriveTooHot: 'rackwatch_drive_temperature_celsius',
   DriveWornOut: 'rackwatch_drive_wear_ratio',
@@ -153,19 +164,18 @@ const metricsByAlert = {
     'haproxy_certificate_expiry_timestamp_seconds rackwatch_probe_chain_expiry_timestamp_seconds',
   HaproxyOldWorkers: 'haproxy_old_workers',
   HaproxyFrontendStopped: 'haproxy_frontend_status',
-  HaproxyServerDown: 'rackwatch_backend_servers_down haproxy_backend_active_servers',
+  HaproxyServerDown: 'rackwatch_backend_servers_down haproxy_backend_agg_server_status haproxy_backend_active_servers',
   HaproxyErrors: 'haproxy_backend_connection_errors_total haproxy_backend_response_errors_total',
   MemberLossNotSurvivable: 'rackwatch_member_loss_margin_bytes rackwatch_member_loss_margin_ratio',
   OsdLossNotSurvivable: 'rackwatch_osd_loss_margin_bytes',
   InstanceDown: 'rackwatch_instance_down rackwatch_instance_failed rackwatch_instance_expected_running',
   InstanceWithoutDestination: 'rackwatch_instance_without_destination_info',
   RackwatchCollectorFailing: 'rackwatch_collector_success rackwatch_collector_errors_total',
-  TargetSilent: 'rackwatch_snapshot_age_seconds',
+  TargetSilent: 'rackwatch_target_up rackwatch_snapshot_age_seconds',
   RackwatchConfigReloadFailed: 'rackwatch_config_last_reload_success_timestamp_seconds',
   InstanceDiskNearlyFull: `lxd_instance_disk_size_bytes lxd_volume_used_bytes
     rackwatch_instance_root_disk_used_bytes rackwatch_instance_root_disk_size_bytes`,
   InstanceMemoryExhausted: 'rackwatch_instance_memory_used_bytes rackwatch_instance_memory_limit_bytes',
-  HostCpuSaturated: 'rackwatch_member_cpu_seconds_total',
   SnapshotOverdue: 'lxd_instance_newest_snapshot_timestamp_seconds lxd_volume_newest_snapshot_timestamp_seconds',
   HostOverheating: 'rackwatch_member_temperature_celsius rackwatch_member_temperature_critical_celsius',
   MemberMemoryFull: 'rackwatch_member_memory_used_bytes rackwatch_member_memory_total_bytes',
@@ -193,7 +203,9 @@ const metricsByAlert = {
   SwitchCableWrong: 'rackwatch_cable_fault',
   SeveralMembersInMaintenance: 'rackwatch_redundancy_current',
   DnsOriginMismatch: 'dns_anycast_server_known',
-  Outage: 'rackwatch_finding rackwatch_alert',
+  Outage:
+    'rackwatch_finding rackwatch_alert rackwatch_alert_firing_timestamp_seconds rackwatch_alert_text_local_seconds',
+  RackwatchDown: 'rackwatch_alerts_timestamp_seconds rackwatch_alerts_rank',
   RackwatchStateNotSaved: 'rackwatch_expectations_saved',
 };
 

@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
+import { hasAlert } from '../../src/checks/framework/definition.ts';
 import { keyedLimitsOf } from '../../src/checks/framework/limits.ts';
 import { faults } from '../../src/checks/index.ts';
-import { limitsNotice, withComments } from '../../src/cli/alerts/comments.ts';
+import { withComments } from '../../src/cli/alerts/comments.ts';
 import { ipmiExporterRecordings } from '../../src/rules/compat-ipmi-exporter.ts';
-import { renderRecordingFile, renderRuleFiles } from '../../src/rules/render.ts';
+import { renderRuleFiles } from '../../src/rules/render.ts';
 import { toYaml } from '../../src/rules/yaml.ts';
 import { root, updateFiles } from '../docs/generated-files.ts';
 import { renderChatTemplates } from './chat-templates.ts';
@@ -25,8 +26,9 @@ export type FaultName =${faults
 
 const faultRows = faults.map((fault) => {
   const limits = keyedLimitsOf(fault).map(([key, { defaultValue, help, kind }]) => ({ key, kind, defaultValue, help }));
-  const { alert, check, isRequiredBecause, name } = fault;
-  const row = { name, hasCheck: Boolean(check), hasCause: Boolean(alert.reports), isRequiredBecause, limits };
+  const { check, isRequiredBecause, judgedAs, name, rule } = fault;
+  const row = { name, hasCheck: Boolean(check), judgedAs, isRequiredBecause, limits };
+  Object.assign(row, rule ? { isRule: true } : !hasAlert(fault) && { isOnlyFinding: true });
   return `  ${JSON.stringify(row)},\n`;
 });
 
@@ -40,7 +42,6 @@ ${faultRows.join('')}];
 
 const NOTICE = `Generated from src/checks, src/rules and the runbooks by \`${COMMAND}\`.`;
 
-const compatFile = renderRecordingFile(ipmiExporterRecordings);
 updateFiles(
   [
     ['src/engine/fault-names.ts', faultNames],
@@ -51,9 +52,9 @@ updateFiles(
       renderChatTemplates(readFileSync(`${root}alerts/templates/page.tmpl`, 'utf8'), COMMAND),
     ],
     ...renderRuleFiles().map(
-      (file) => [`alerts/rules/${file.name}.yml`, toYaml([NOTICE, ...limitsNotice], [withComments(file)])] as const,
+      (file) => [`alerts/rules/${file.name}.yml`, toYaml([NOTICE], [withComments(file)])] as const,
     ),
-    [`alerts/rules/${compatFile.name}.yml`, toYaml([NOTICE], [compatFile])],
+    [`alerts/rules/${ipmiExporterRecordings.name}.yml`, toYaml([NOTICE], [ipmiExporterRecordings])],
   ],
   COMMAND,
 );

@@ -1,12 +1,13 @@
-import type { FaultDefinition, RuleFileName } from '../../src/checks/framework/definition.ts';
-import { defaultLimits, keyedLimitsOf } from '../../src/checks/framework/limits.ts';
+import type { AlertGroup, FaultDefinition } from '../../src/checks/framework/definition.ts';
+import { hasAlert } from '../../src/checks/framework/definition.ts';
+import { keyedLimitsOf } from '../../src/checks/framework/limits.ts';
 import { faults } from '../../src/checks/index.ts';
 import { readCondition } from '../../src/cli/alerts/conditions.ts';
-import { describeDelay } from '../../src/cli/alerts/delays.ts';
+import { describeDelay } from './delays.ts';
 
 const MARK = '<!-- The rest of this page is generated from src/checks and the runbooks by `npm run rules`. -->';
 
-const sections: Readonly<Record<string, readonly RuleFileName[]>> = {
+const sections: Readonly<Record<string, readonly AlertGroup[]>> = {
   'rackwatch, silent sources and delivery': ['rackwatch'],
   'LXD and links': ['lxd'],
   Hosts: ['hosts'],
@@ -21,7 +22,7 @@ const sections: Readonly<Record<string, readonly RuleFileName[]>> = {
 
 /** Replaces the tables of alerts at the end of the index of the runbooks. */
 export function withRunbookTables(page: string): string {
-  const tables = Object.entries(sections).flatMap(([title, files]) => [
+  const tables = Object.entries(sections).flatMap(([title, groups]) => [
     ...[
       '',
       `## ${title}`,
@@ -29,7 +30,7 @@ export function withRunbookTables(page: string): string {
       '| alert | fires when | severity | delay | `limits` key and default |',
       '|---|---|---|---|---|',
     ],
-    ...faults.filter(({ alert }) => files.includes(alert.file)).map(toRow),
+    ...faults.filter(({ alert }) => groups.includes(alert.group)).map(toRow),
   ]);
   return [page.split(MARK)[0] + MARK, ...tables, ''].join('\n');
 }
@@ -39,8 +40,8 @@ function toRow(fault: FaultDefinition): string {
   const cells = [
     `[${name}](${name}.md)`,
     readCondition(fault).replaceAll('|', '\\|'),
-    alert.labels?.severity ? '[by effect](../README.md#outages)' : alert.severity,
-    describeDelay(fault, alert.for?.[0], defaultLimits),
+    name === 'Outage' ? '[by effect](../README.md#outages)' : alert.severity,
+    hasAlert(fault) ? describeDelay(fault) : 'only a finding',
     keyedLimitsOf(fault)
       .map(([key, { defaultValue }]) => `\`${key}: ${defaultValue}\``)
       .join(', '),

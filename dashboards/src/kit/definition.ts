@@ -1,5 +1,5 @@
 import type { Panel } from '@grafana/grafana-foundation-sdk/dashboard';
-import { panelId } from '../../../src/rules/panel-id.ts';
+import { panelId } from '../../../src/rules/dashboards.ts';
 import type { DashboardName } from './links.ts';
 import { minIntervalOf } from './rate-window.ts';
 

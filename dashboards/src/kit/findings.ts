@@ -172,7 +172,7 @@ export function stateOf(scope: FaultScope): PanelDefinition {
 export const alertTable = (ofMember = false): PanelDefinition =>
   table({
     title: 'Alerts',
-    description: `Firing alerts${ofMember ? ' of this server' : ''}, except alerts that only mute others. ${ALERTS_NOTE}`,
+    description: `Firing alerts${ofMember ? ' of this server' : ''}, except those with the severity none. ${ALERTS_NOTE}`,
     needs: needsRules,
     queries: [
       orNoRow(

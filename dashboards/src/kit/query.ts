@@ -64,11 +64,10 @@ export const tableTargets = (queries: readonly string[]) =>
   queries.map((expr, index) => createTarget(expr, index).format(PromQueryFormat.Table).instant());
 
 /**
- * Firing alerts of the cluster, except those that are only a part of another problem. Alerts without `cluster` need the
- * label `component`, to exclude unrelated rules.
+ * Firing alerts of the cluster. Alerts without `cluster` need the label `component`, to exclude unrelated rules.
  */
 export const firingAlerts = (matchers: string): string =>
-  `(ALERTS{cluster=~"$cluster", cluster!="", alertstate="firing", explained!="true", ${matchers}} or ALERTS{cluster="", component!="", alertstate="firing", explained!="true", ${matchers}})`;
+  `(ALERTS{cluster=~"$cluster", cluster!="", alertstate="firing", ${matchers}} or ALERTS{cluster="", component!="", alertstate="firing", ${matchers}})`;
 
 /**
  * Selects the cluster, and series without the label `cluster`. If the label is set by `external_labels`, only alerts

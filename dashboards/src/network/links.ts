@@ -2,13 +2,20 @@ import { steps, upOrDown } from '../kit/colors.ts';
 import { linkTraffic } from '../kit/link-traffic.ts';
 import { graph } from '../kit/panels.ts';
 import { percentile95 } from '../kit/query.ts';
-import { computed } from '../kit/recordings.ts';
 import { job, memberColumn, ofMembers } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 import { portsByRole } from '../switch/selectors.ts';
 
 const usageSteps = steps([0, 'good'], [0.7, 'warning'], [0.9, 'bad']);
-const utilization = `max by (member, device, role) ${computed('member_device:link_utilization:ratio5m', 'member=~"$member"')}`;
+const ofLinks = `${job}, member=~"$member"`;
+
+/** Links are full duplex, so the direction with more traffic counts. */
+const busierDirection = ['lxd', 'incus']
+  .map((server) => ['receive', 'transmit'].map((way) => `rate(${server}_link_${way}_bytes_total{${ofLinks}}[5m])`))
+  .map(([received, sent]) => `${received} > ${sent} or ${sent}`)
+  .join(' or ');
+
+const utilization = `max by (member, device, role) (${busierDirection}) / max by (member, device, role) (last_over_time({__name__=~"(lxd|incus)_link_speed_bytes_per_second", ${ofLinks}}[5m]) > 0)`;
 const received = linkTraffic('receive');
 const sent = linkTraffic('transmit');
 

@@ -1,7 +1,7 @@
 import { steps } from '../kit/colors.ts';
 import { bars, graph } from '../kit/panels.ts';
 import { orNoRow } from '../kit/query.ts';
-import { computed } from '../kit/recordings.ts';
+import { scrapeSuccess } from '../kit/recordings.ts';
 import { job } from '../kit/shared.ts';
 import { table } from '../kit/table.ts';
 import { selected } from './selectors.ts';
@@ -27,8 +27,8 @@ export const successfulScrapes = graph({
   title: 'Successful scrapes',
   description: 'Share of successful scrapes of each rackwatch.',
   queries: {
-    '{{instance}}, 3 minutes': computed('instance:rackwatch_scrapes:success_ratio3m'),
-    '{{instance}}, 15 minutes': computed('instance:rackwatch_scrapes:success_ratio15m'),
+    '{{instance}}, 3 minutes': scrapeSuccess('3m'),
+    '{{instance}}, 15 minutes': scrapeSuccess('15m'),
   },
   unit: 'percentunit',
   max: 1,

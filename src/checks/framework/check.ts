@@ -9,6 +9,7 @@ import type { KnownThing, Remembered } from '../../model/inventories/things.ts';
 import type { ServiceRow } from '../../model/redundancy/services/rows.ts';
 import type { Services } from '../../model/redundancy/services.ts';
 import type { ServerMembers } from '../../model/redundancy/survival/server-members.ts';
+import type { OsdLoss } from '../../model/redundancy/survival/storage.ts';
 import { thingOf } from '../../model/things.ts';
 import type { ActiveAlert, Delivery, RunningFiles } from '../../model/watching/delivery.ts';
 import type { Layer } from '../../model/watching/layers.ts';
@@ -17,7 +18,7 @@ import type { OutdatedSetting } from '../../model/watching/outdated/setting.ts';
 import type { LxdFacts } from '../../sources/lxd/facts.ts';
 import type { Counter, CounterInput, Counts } from './counts.ts';
 import type { DatedFinding, Fault, Finding } from './finding.ts';
-import type { Limits } from './template.ts';
+import type { Limits } from './limit.ts';
 
 /** State of a target, as input for checks. */
 export interface WatchedTarget {
@@ -51,6 +52,10 @@ export interface WatchedTarget {
   readonly denied: readonly string[];
   /** Those of `denied` whose refusal is expected for this kind of identity. */
   readonly withheld?: readonly string[];
+  /** Collectors whose last cycle had several series with the same labels. */
+  readonly repeating?: readonly string[];
+  /** The number of series beyond `max_series`. */
+  readonly droppedSeries?: number | undefined;
   /** Set if a target that has recently answered is down because of a timeout. */
   readonly timeout?: NonNullable<Fault['timeout']>;
   /** For each collector, the names of its facts that may lack entries. */
@@ -99,6 +104,11 @@ export interface CheckInput extends StateProblems {
   readonly services: Services;
   /** The rows of `services`. Empty if the insight `redundancy` is disabled. */
   readonly rows: readonly ServiceRow[];
+  /** What the loss of each member or OSD would do. Absent if the insight `survival` is disabled. */
+  readonly losses?: CounterInput['losses'];
+  readonly osdLosses?: readonly OsdLoss[] | undefined;
+  /** Only a running service has it. */
+  readonly process?: CounterInput['process'];
   /** Expected routes that are missing on a router. */
   readonly missingRoutes: readonly { readonly router: string; readonly prefix: string; readonly nexthop?: string }[];
   /** Expected prefixes that no router has. */

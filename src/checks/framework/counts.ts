@@ -1,5 +1,8 @@
 import type { FactsView } from '../../engine/insight.ts';
+import type { Loss } from '../../model/redundancy/survival/loss.ts';
+import type { ProcessHealth } from '../../model/watching/process-health.ts';
 import type { DatedFinding } from './finding.ts';
+import { type Reading, withReading } from './readings.ts';
 
 /* Tracks how values change between reads. A check declares a `counter`, and finds its result in `counts`. */
 
@@ -8,14 +11,25 @@ type Visit = (keys: readonly string[], value: number | string | undefined) => vo
 
 export interface CounterInput {
   readonly facts: FactsView;
+  readonly losses?: readonly Loss[] | undefined;
+  readonly process?: ProcessHealth | undefined;
   /** Visits the current samples of a metric, with the values of these labels as their keys. */
   samples(metric: string, labels: readonly string[], visit: Visit): void;
 }
 
 export interface Counter {
-  /** As in PromQL. With `increase`, a lower value means that the system has counted from 0 again. */
-  readonly counts: 'changes' | 'increase' | 'resets';
+  /**
+   * The first three are as in PromQL. With `increase`, a lower value means that the system has counted from 0 again.
+   * `value` only keeps the last value. `readings` keeps some values of the window, for rates and trends.
+   */
+  readonly counts: 'changes' | 'increase' | 'resets' | 'value' | 'readings';
   readonly windowMinutes: number;
+  /** The window ends with the last step instead of now, so the steps that led to the current value stay. */
+  readonly endsAtLastStep?: true;
+  /** How many `readings` the window has. */
+  readonly readingCount?: number;
+  /** All its counts are stored, because the window is too long to begin again after a restart. */
+  readonly isStored?: true;
   /** rackwatch counts these events itself, so the value lacks those during its absence. */
   readonly isOfRackwatch?: true;
   read(input: CounterInput, visit: Visit): void;
@@ -33,6 +47,8 @@ export interface Count {
   readonly sinceMs: number;
   /** The reads within the window that found a change or an increase, the oldest first. */
   readonly steps: readonly { readonly atMs: number; readonly size: number }[];
+  /** The oldest first. The last one is the current value. */
+  readonly readings?: readonly Reading[] | undefined;
   readonly unreadSinceMs?: number;
   /** It is from an earlier process, and has not been read since. */
   readonly isStored?: true;
@@ -66,14 +82,20 @@ function advance(previous: ReadonlyMap<string, Count>, counter: Counter, present
     const id = idOfCount(keys);
     const known = previous.get(id);
     const last = known?.isStored && counter.hasBeenQuiet?.(keys, present.facts, fromMs) ? undefined : known;
-    next.set(id, last ? withValue(last, value, counter, nowMs) : { keys: [...keys], value, sinceMs: nowMs, steps: [] });
+    const count = last ? withValue(last, value, counter, nowMs) : { keys: [...keys], value, sinceMs: nowMs, steps: [] };
+    if (counter.counts !== 'readings') return void next.set(id, count);
+    next.set(id, {
+      ...count,
+      readings: withReading(last?.readings ?? [], { atMs: nowMs, value: Number(value) }, counter),
+    });
   });
   // What happens during a failed read shows in the next value.
   for (const [id, last] of previous)
     if (!next.has(id) && (last.unreadSinceMs ?? nowMs) > fromMs) next.set(id, { unreadSinceMs: nowMs, ...last });
   for (const [id, count] of next) {
     if (count.steps.length === 0) continue;
-    const steps = counter.isExplained?.(count.keys, findings) ? [] : count.steps.filter(({ atMs }) => atMs > fromMs);
+    const startMs = counter.endsAtLastStep ? fromMs - (nowMs - count.sinceMs) : fromMs;
+    const steps = counter.isExplained?.(count.keys, findings) ? [] : count.steps.filter(({ atMs }) => atMs > startMs);
     next.set(id, { ...count, steps });
   }
   return next;
@@ -84,15 +106,16 @@ function withValue(last: Count, value: Count['value'], { counts }: Counter, nowM
   if (value === last.value)
     return unreadSinceMs === undefined && !last.isStored ? last : { keys, value, sinceMs, steps };
   const increase = Number(value) - (value > last.value ? Number(last.value) : 0);
-  const size = { changes: 1, increase, resets: Number(value < last.value) }[counts];
+  const size = { changes: 1, increase, resets: Number(value < last.value), value: 0, readings: 0 }[counts];
   return { keys, value, sinceMs: nowMs, steps: size > 0 ? [...steps, { atMs: nowMs, size }] : steps };
 }
 
-export const shiftCount = ({ keys, sinceMs, steps, value }: Count, stepMs: number): Count => ({
+export const shiftCount = ({ keys, readings, sinceMs, steps, value }: Count, stepMs: number): Count => ({
   keys,
   value,
   sinceMs: sinceMs + stepMs,
   steps: steps.map(({ atMs, size }) => ({ atMs: atMs + stepMs, size })),
+  ...(readings && { readings: readings.map((reading) => ({ ...reading, atMs: reading.atMs + stepMs })) }),
 });
 
 /** Keeps the ages after a step of the wall clock. */

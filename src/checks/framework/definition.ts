@@ -4,10 +4,9 @@ import type { Applies } from './applies.ts';
 import type { Check, CheckInput } from './check.ts';
 import type { DelayRule } from './delay-rules.ts';
 import { type DatedFinding, type Finding, type Labels, labelSetsOf } from './finding.ts';
-import type { Limit } from './template.ts';
-import { type Comment, cluster, type Text, template } from './template.ts';
+import type { Limit } from './limit.ts';
 
-/** All that rackwatch and Prometheus know about one kind of fault. */
+/** All that rackwatch knows about one kind of fault. */
 export interface FaultDefinition {
   /** Name of the alert and of the check: `BmcPsuFailed`. */
   readonly name: FaultName;
@@ -20,8 +19,8 @@ export interface FaultDefinition {
    */
   readonly command?: string | ((finding: Finding, input: CheckInput) => string | undefined);
   /**
-   * Replaces the text of its findings in labels: `NAME is nearly full`. Required if that text has a measured value, or
-   * words of the monitored system other than names.
+   * Replaces the text of its findings in titles that must last, as those of outages: `NAME is nearly full`. Required if
+   * that text has a measured value, or words of the monitored system other than names.
    */
   readonly stableText?: string;
   /** By hint, its form for a card with several findings. */
@@ -54,13 +53,14 @@ export interface FaultDefinition {
   readonly isRequiredBecause?: string;
   /** The keys `user.rackwatch.` of an instance, which tenants can set, may switch it off or raise its threshold there. */
   readonly allowsExceptions?: true;
-  /** Alerts on rates, trends and the monitoring itself have no check. */
   readonly check?: Check;
+  /** For a fault of the monitoring itself that rackwatch cannot see. Prometheus judges it. */
+  readonly rule?: RuleDefinition;
   readonly alert: AlertDefinition;
 }
 
-/** Users list the files in their configuration, so do not add new ones. */
-export type RuleFileName =
+/** The rule group of an alert. Except for `hosts`, `insights` and `rackwatch`, it is the name of its source. */
+export type AlertGroup =
   | 'bmc'
   | 'ceph'
   | 'dns'
@@ -75,37 +75,33 @@ export type RuleFileName =
   | 'switch'
   | 'unbound';
 
-/** The reason becomes a comment in the rule file. */
 type Duration = readonly [duration: `${number}${'m' | 'h' | 'd'}`, reason: string];
 
 export interface AlertDefinition {
-  readonly file: RuleFileName;
+  readonly group: AlertGroup;
   /** Value of the label `component`, by which notifications are grouped: `ceph`. */
   readonly component: string;
+  /** With `none`, a fault is only a finding, unless it has `rule` or `isForRouting`. */
   readonly severity: 'critical' | 'warning' | 'info' | 'none';
-  /** Sources of which the alert needs one, if they follow neither from `file` nor from `component`. */
+  /** It fires with the severity `none`, so that users can mute their own alerts with it. */
+  readonly isForRouting?: true;
+  /** Sources of which the alert needs one, if they follow neither from `group` nor from `component`. */
   readonly sources?: readonly string[];
-  readonly comment?: Comment;
-  /** Only for what no check sees: rates, trends, the monitoring itself, and the series of other scrape targets. */
-  readonly expr?: Text;
   /** How long the check itself waits before `for` begins. It only documents the total delay, and changes no behaviour. */
   readonly checkDelayMs?: number;
   /** How long the fault must last before the alert fires. */
   readonly for?: Duration;
-  /** By default three minutes after a finding, and five for an alert without findings. */
-  readonly keepFiringFor?: Duration | false;
-  /** See "Muted during maintenance" in alerts/README.md. A template in `severity` makes the field above its maximum. */
+  /** How long the alert outlasts its fault. By default `timing.alert.keepFiring`, or not at all with `rule`. */
+  readonly keepFiringFor?: Duration;
+  /** See "Muted during maintenance" in alerts/README.md. */
   readonly labels?: {
-    readonly severity?: string;
-    readonly absent?: string;
-    readonly scope?: 'member';
+    /** The label whose value `absent` gets. */
+    readonly absent?: 'member' | 'origin' | 'peer';
     readonly maintenance?: 'expected';
-    readonly service?: Text;
-    readonly instance?: Text;
   };
   /**
    * The labels that identify the faulty thing; none for a fault of the whole cluster. Without this field, the alert
-   * of a check has the labels `check`, `thing`, `name` and `member`.
+   * of a check has the labels `check`, `thing`, `name` and `member`, and that of an instance also `project`.
    */
   readonly thingLabels?: readonly string[];
   /** Those that a finding lacks are looked up in `metrics` (alert-labels.ts). */
@@ -114,24 +110,24 @@ export interface AlertDefinition {
   readonly firesFor?: SelectFindings;
   /** Whether `firesFor` lacks the data to decide on a series. It then stays for as long as its findings do. */
   readonly lacksInput?: (labels: Labels, input: CheckInput) => boolean;
-  /** Findings of other checks whose acceptance covers its PromQL. Default: `firesFor`. */
-  readonly reports?: SelectFindings;
-  /**
-   * An alert of the same file and `thingLabels` that covers this one's PromQL while it fires. Unlike an inhibition rule,
-   * this restarts `for` when that alert ends, so a rate that falls slowly after the repair sends nothing.
-   */
-  readonly coveredBy?: FaultName;
-  /** It follows from a missing answer, so it does not fire for a replica that reaches less than another one. */
+  /** For a fault with `judgedAs`: what it adds to the text of its findings. */
+  readonly conclusion?: string;
+  /** It depends on what a replica has reached or witnessed, so only the replica that reaches the most targets fires it. */
   readonly isAboutReach?: true;
   /** It is about one process of rackwatch, and keeps the labels `instance` and `job`. */
   readonly isPerReplica?: true;
-  readonly summary: Text;
-  /** The effect on users, and the first step of the repair. */
-  readonly description: Text;
-  /** Whether notifications start with the state of the cluster. True by default. */
-  readonly hasVerdict?: false;
   /** UID of a dashboard, and the title of its panel that shows the fault. */
   readonly dashboard: readonly [uid: string, panel?: string];
+}
+
+export interface RuleDefinition {
+  /** PromQL. */
+  readonly expr: string;
+  /** Lines that explain the expression. */
+  readonly comment?: readonly string[];
+  /** Templates of Prometheus. */
+  readonly summary: string;
+  readonly description: string;
 }
 
 export type SelectFindings = (findings: readonly DatedFinding[], input: CheckInput) => readonly DatedFinding[];
@@ -155,19 +151,15 @@ export const withLabels = (findings: readonly DatedFinding[], relabel: (labels: 
 
 export const defineFault = (definition: FaultDefinition): FaultDefinition => definition;
 
-/** Labels of an alert that the absence of its own member can cause, for silences and inhibition rules. */
-export const mutedWithMember = { absent: '{{ $labels.member }}', scope: 'member' } as const;
+/** Labels of an alert that the absence of its own member can cause. */
+export const mutedWithMember = { absent: 'member' } as const;
 
 /** The same for the member in `absent`; without `absent`, for any member. */
 export const mutedInMaintenance = { maintenance: 'expected' } as const;
 
-const unlessDefaultProject = (text: string): string =>
-  `{{ with $labels.project }}{{ if ne . "default" }}${text}{{ end }}{{ end }}`;
+/** Whether Alertmanager ever gets an alert of this name. */
+export const hasAlert = ({ alert, rule }: FaultDefinition): boolean =>
+  alert.severity !== 'none' || alert.isForRouting === true || rule !== undefined;
 
-/** For texts: the label `project` after a space. Like the client of LXD, they omit the project `default`. */
-export const projectSuffix = unlessDefaultProject(' ({{ . }})');
-export const inProject = unlessDefaultProject(' in project {{ . }}');
-export const projectOption = unlessDefaultProject(' --project {{ . }}');
-
-/** For texts: the name in LXD or Incus of the OVN network in the label `network`. */
-export const networkName = template`{{ range printf "topk(1, ovn_network_info{${cluster}=%q, network=%q, project!=''})" $labels.${cluster} $labels.network | query }}{{ if ne .Labels.project "default" }}{{ .Labels.project }}/{{ end }}{{ .Labels.lxd_network }}{{ else }}{{ $labels.network }}{{ end }}`;
+export const hasFindings = ({ check, judgedAs }: FaultDefinition): boolean =>
+  check !== undefined || judgedAs !== undefined;

@@ -6,8 +6,8 @@ import { changesInstance, lxdFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import type { CheckInput, WatchedTarget } from './check.ts';
 import type { Finding, Wait } from './finding.ts';
+import type { Limit } from './limit.ts';
 import { targetsOf } from './missing-input.ts';
-import type { Limit } from './template.ts';
 
 interface Circumstances extends CheckInput {
   /** The start of the finding, from which its wait counts. */
@@ -36,6 +36,12 @@ export const ifItLasts = (seconds: number | Limit, state: Wait['state'] = 'info'
     afterMs: 1000 * (typeof seconds === 'number' ? seconds : limits.of(seconds)),
     state,
   }));
+
+/** For a condition that is normal for almost as long as the delay of its alert, which `limits` can change. */
+export const untilItsAlert: DelayRule = ({ check }, { limits }) => ({
+  afterMs: limits.delayMsOf(check) - timing.alert.confirmingRead,
+  state: 'info',
+});
 
 /** For a step of ordinary work, which also follows each failure. */
 export const ifItIsStuck = (seconds: number): DelayRule =>

@@ -3,7 +3,7 @@ import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { faults } from '../index.ts';
 import { parseThreshold } from '../instances/exceptions.ts';
 import type { FaultDefinition } from './definition.ts';
-import type { Limits } from './template.ts';
+import type { Limits } from './limit.ts';
 
 /** A key below `user.rackwatch.` of an instance. `key` and `value` are foreign text. */
 export interface Exception {

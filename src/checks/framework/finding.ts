@@ -35,8 +35,8 @@ export interface Fault {
   /** Replaces `name` in texts, if that says too little: `web/www at 192.0.2.1:80`. */
   readonly title?: string;
   /**
-   * A clause without a full stop, subject first: `osd.5 of langara is down`. It can become a label, unless its
-   * definition has a `stableText`.
+   * A clause without a full stop, subject first: `osd.5 of langara is down`. The web UI and the
+   * notification show it.
    */
   readonly text: string;
   /** Plural form of `text`, shown after a count: `instances are down`. If unset, each fault is listed separately. */
@@ -58,13 +58,13 @@ export interface Fault {
    * `member` defaults to the field above.
    */
   readonly labels?: Labels | readonly Labels[];
-  /** `$value` in the texts of its alert, or one for each entry of `labels`. 1 by default. */
+  /** The value of its series of `rackwatch_alert`, or one for each entry of `labels`. 1 by default. */
   readonly value?: number | readonly number[] | undefined;
-  /** A sentence without a full stop, which notifications show too. It becomes a label: only names and fixed words. */
+  /** A sentence without a full stop, which notifications show too. Only names and fixed words. */
   readonly hint?: string;
   /** Replaces `action` and `command` of its definition. */
   readonly action?: string | undefined;
-  /** Replaces `hint` in notifications, which lack `text`. */
+  /** Replaces `hint` in the notification of an outage whose title lacks `text`. */
   readonly alertHint?: string;
   /** Messages of the monitored system, one line each. */
   readonly details?: readonly string[];

@@ -1,10 +1,11 @@
 import type { ClusterPart } from '../../engine/cluster-part.ts';
 import type { FaultName } from '../../engine/fault-names.ts';
+import type { FactsView } from '../../engine/insight.ts';
 import type { Check } from './check.ts';
 import { type Counter, countsOf, totalOf } from './counts.ts';
 import { type DatedFinding, type Fault, plural } from './finding.ts';
+import type { Limits } from './limit.ts';
 import { untilCounted } from './missing-input.ts';
-import type { Limits } from './template.ts';
 
 interface Flapping<L extends string> extends Pick<Counter, 'counts' | 'windowMinutes'> {
   readonly part: ClusterPart;
@@ -14,8 +15,11 @@ interface Flapping<L extends string> extends Pick<Counter, 'counts' | 'windowMin
   /** The checks that report a single loss of the thing. */
   readonly losses?: readonly FaultName[];
   isTooOften(count: number, limits: Limits): boolean;
-  /** The count and the window are added to `text`. */
-  describe(labels: Readonly<Record<L, string>>): Pick<Fault, 'thing' | 'name' | 'text' | 'plural' | 'member'>;
+  /** The count and the window are added to `text`. @param facts absent if only the thing is needed */
+  describe(
+    labels: Readonly<Record<L, string>>,
+    facts?: FactsView,
+  ): Pick<Fault, 'thing' | 'name' | 'text' | 'plural' | 'member'>;
 }
 
 /**
@@ -40,7 +44,7 @@ export function flappingCheck<const L extends string>(flapping: Flapping<L>): Ch
       .filter((count) => isTooOften(totalOf(count), context.limits))
       .map((count) => {
         const labels = labelsOf(count.keys);
-        const fault = describe(labels);
+        const fault = describe(labels, context.facts);
         const text = `${fault.text} ${plural(totalOf(count), 'time')} in ${windowMinutes} minutes`;
         return { ...fault, state: 'degraded', labels, value: totalOf(count), text, isEarlyWarning: true };
       });

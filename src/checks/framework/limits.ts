@@ -1,6 +1,7 @@
-import { faults } from '../index.ts';
+import { durationMsOf } from '../../engine/units.ts';
+import { faults, faultsByName } from '../index.ts';
 import type { FaultDefinition } from './definition.ts';
-import type { Limit, Limits } from './template.ts';
+import type { Limit, Limits } from './limit.ts';
 
 /** The thresholds of a fault with their keys in `limits:`: `ALERT` or `ALERT.KEY`. */
 export const keyedLimitsOf = ({
@@ -14,10 +15,10 @@ export const keyedLimitsOf = ({
 
 export const limitsByKey: ReadonlyMap<string, Limit> = new Map(faults.flatMap(keyedLimitsOf));
 
-/** The key that sets the `for` of an alert. */
+/** The key that sets the delay of an alert. */
 export const delayKey = (alert: string): string => `${alert}.for`;
 
-/** Thresholds as numbers and delays as durations of Prometheus, by key. False switches a fault off. */
+/** Thresholds as numbers and delays as durations, by key. False switches a fault off. */
 export type LimitSettings = Readonly<Record<string, number | string | false | undefined>>;
 
 export function createLimits(settings: LimitSettings): Limits {
@@ -26,7 +27,9 @@ export function createLimits(settings: LimitSettings): Limits {
   );
   return {
     of: (limit) => Number(values.get(limit) ?? limit.defaultValue),
-    delayOf: (alert) => settings[delayKey(alert)]?.toString(),
+    delayMsOf: (alert) =>
+      durationMsOf(settings[delayKey(alert)]?.toString() ?? faultsByName.get(alert)?.alert.for?.[0] ?? '0s'),
+    hasOwnDelay: (alert) => settings[delayKey(alert)] !== undefined,
     isOff: (fault) => settings[fault] === false,
   };
 }

@@ -19,9 +19,6 @@ import type { DatedFinding, Fault } from '../framework/finding.ts';
 import { severityItems } from '../framework/finding.ts';
 import { ratioLimit } from '../framework/limit.ts';
 import { awaitedIf } from '../framework/missing-input.ts';
-import { heldForeign } from '../framework/recordings.ts';
-import { promql, template } from '../framework/template.ts';
-import { driveInFull, eachDrive } from './drive-texts.ts';
 import type { Server } from './servers.ts';
 import { componentLabels, componentThing, forEachServer, identifyComponent, needsBmc } from './servers.ts';
 
@@ -81,22 +78,12 @@ const bmcDriveUnhealthy = defineFault({
     find: forEachServer(findDrivesOfBmc),
   },
   alert: {
-    file: 'bmc',
+    group: 'bmc',
     component: 'hardware',
     severity: 'warning',
-    comment: ['Aggregated over the two states that are not healthy.'],
-    expr: promql`
-      max without (state) (${heldForeign('bmc_drive_health')}{state=~"warning|critical"}) == 1
-      or ${heldForeign('bmc_drive_life_left_ratio')} < ${minLifeLeft}
-    `,
     for: ['5m', 'two readings of a slow BMC'],
     thingLabels: ['member', 'id'],
     otherLabels: ['drive'],
-    summary: template`Drive ${eachDrive('member=%q, id=%q', '$labels.member $labels.id')}${driveInFull('$labels.drive')}{{ else }}{{ $labels.drive }} of {{ $labels.member }}{{ end }} is not healthy`,
-    description: template`
-      The BMC of {{ $labels.member }} reports drive {{ $labels.drive }} as worn or failing. The page Disks shows
-      what uses it. Move its data away, and replace it before it fails.
-    `,
     dashboard: ['rackwatch-hardware', 'Drives'],
   },
 });
@@ -140,10 +127,8 @@ function toFault(drive: Drive, fault: DriveFault, input: CheckInput): Fault {
   };
 }
 
-const driveOfAlert = template`Drive ${eachDrive('thing=%q', '$labels.thing')}${driveInFull()}{{ else }}{{ $labels.name }}{{ end }}`;
-
 const driveAlert = {
-  file: 'insights',
+  group: 'insights',
   component: 'hardware',
   severity: 'warning',
   sources: ['ceph', 'bmc', 'incus', 'node'],
@@ -174,11 +159,6 @@ const driveFailing = defineFault({
   alert: {
     ...driveAlert,
     for: ['5m', 'the other sources add the bay and the OSD meanwhile'],
-    summary: template`${driveOfAlert} is failing`,
-    description: template`
-      The SMART data of {{ $labels.name }} shows unreadable sectors, new errors or a failed test or attribute, or its
-      failure is predicted. The page Disks has the details. Move its data away, and replace it.
-    `,
   },
 });
 
@@ -204,11 +184,6 @@ const driveWornOut = defineFault({
   alert: {
     ...driveAlert,
     for: ['15m', 'DriveFailing fires first'],
-    summary: template`${driveOfAlert} is wearing out`,
-    description: template`
-      {{ $labels.name }} has used most of its rated writes, or reports their end, and may
-      become read-only. Order a replacement, and check the other drives of the same age on the page Disks.
-    `,
   },
 });
 
@@ -233,11 +208,6 @@ const driveTooHot = defineFault({
     ...driveAlert,
     sources: ['ceph', 'node'],
     for: ['15m', 'DriveFailing fires first'],
-    summary: template`${driveOfAlert} is too hot`,
-    description: template`
-      The last SMART sample of {{ $labels.name }} shows a temperature beyond the limit of the drive. Check the fans and
-      the airflow of its server.
-    `,
   },
 });
 

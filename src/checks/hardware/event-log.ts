@@ -9,11 +9,10 @@ import type { DatedEntry, LogFault } from '../../sources/bmc/facts.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import type { Find } from '../framework/check.ts';
 import { defineFault, type FaultDefinition } from '../framework/definition.ts';
-import { ofMember } from '../framework/finding.ts';
+import { type Fault, ofMember } from '../framework/finding.ts';
 import { amountLimit } from '../framework/limit.ts';
+import { groupSeries, measuredCheck } from '../framework/measured.ts';
 import { untilWatched } from '../framework/missing-input.ts';
-import { held, heldForeign } from '../framework/recordings.ts';
-import { cluster, promql, template } from '../framework/template.ts';
 import type { Server } from './servers.ts';
 import { componentThing, fanIds, forEachServer, sensorThing, supplyIds } from './servers.ts';
 
@@ -92,43 +91,23 @@ function isUnpluggedForWork({ atMs, fault }: DatedEntry, name: string, facts: Fa
   return atMs >= 1000 * evacuatedAt && (reportedPhase(member, view) !== undefined || atMs <= 1000 * restoredAt);
 }
 
-const recentFaults = heldForeign('bmc_log_recent_faults');
-const selEvents = heldForeign('bmc_sel_events', 'bmc_sel_events_total');
-
 const bmcLogCritical = defineFault({
   name: 'BmcLogCritical',
   action: 'Repair the part that the event log names',
   stableText: 'the BMC has logged a fault',
   reportsPastEvents: true,
+  metrics: ['bmc_log_entries', 'bmc_log_recent_faults'],
   check: {
     part: 'hardware',
     lacksInput: forItsHour,
     find: findLogEntries(criticalFaults),
   },
   alert: {
-    file: 'bmc',
+    group: 'bmc',
     component: 'hardware',
     severity: 'warning',
-    comment: [
-      'A loss of power may be a part of a maintenance.',
-      'The last term is for entries of unknown age. It avoids increase(), which in',
-      'VictoriaMetrics counts the first sample of a series, and thus old events. After a reset of the counter, all its',
-      'events are new. Aggregated over the logs of one BMC, because many write the same event to two logs.',
-    ],
-    expr: promql`
-      sum by (${cluster}, member) (${recentFaults}{kind!~"memory|power_loss"}
-      or ${recentFaults}{kind="power_loss"} unless on (${cluster}, member) max_over_time(rackwatch_member_maintenance[1h]) == 1) > 0
-      or max by (${cluster}, member) (${heldForeign('bmc_log_entries')}{severity="critical"} - max without (instance, replica, job) (min_over_time(bmc_log_entries{severity="critical"}[1h]))
-      or last_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) - min_over_time(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) * (resets(bmc_sel_events_total{kind=~"processor|critical_interrupt"}[1h]) == bool 0)
-      and on (${cluster}, member) ${selEvents}) > 0 unless on (${cluster}, member) ${recentFaults}
-    `,
     for: ['1m', 'the range of the query already delays the alert'],
     thingLabels: ['member'],
-    summary: 'The BMC of {{ $labels.member }} logged a critical event',
-    description: template`
-      An event log of {{ $labels.member }} has {{ $value | printf "%.0f" }} new critical entries within an hour. The
-      BMC's web page, or ipmitool sel elist, shows their text.
-    `,
     dashboard: ['rackwatch-hardware', 'Event log entries'],
   },
 });
@@ -138,6 +117,7 @@ const bmcMemoryErrors = defineFault({
   action: 'Replace the memory module',
   stableText: 'the BMC has logged memory errors',
   reportsPastEvents: true,
+  metrics: ['bmc_sel_events_total'],
   check: {
     // IPMI reports memory errors only in the event log.
     part: 'hardware',
@@ -145,54 +125,45 @@ const bmcMemoryErrors = defineFault({
     find: findLogEntries(['memory']),
   },
   alert: {
-    file: 'bmc',
+    group: 'bmc',
     component: 'hardware',
     severity: 'warning',
-    comment: [
-      'The second term is for entries of unknown age.',
-      'Avoids increase(), like BmcLogCritical. All events of the counter are new if it was reset, or if it appeared',
-      'with the first error and therefore has fewer samples than the counters of other kinds. Aggregated over the',
-      'kinds, to compare with the oldest series.',
-    ],
-    expr: promql`
-      max without (kind) (${recentFaults}{kind="memory"}) > 0
-      or max without (instance, replica, job, kind) (last_over_time(bmc_sel_events_total{kind="memory"}[1h])
-      and ignoring (kind) (resets(bmc_sel_events_total{kind="memory"}[1h]) > 0 or count_over_time(bmc_sel_events_total{kind="memory"}[1h]) < ignoring (kind) max without (kind) (count_over_time(bmc_sel_events_total[1h])))
-      or last_over_time(bmc_sel_events_total{kind="memory"}[1h]) - min_over_time(bmc_sel_events_total{kind="memory"}[1h])) > 0
-      and on (${cluster}, member) ${selEvents} unless on (${cluster}, member) ${recentFaults}
-    `,
     for: ['2m', 'the range of the query already delays the alert'],
     thingLabels: ['member'],
-    summary: '{{ $labels.member }} logged memory errors',
-    description: template`
-      The event log of {{ $labels.member }} has {{ $value | printf "%.0f" }} new memory events within an hour. Corrected
-      errors are often followed by uncorrected ones. ipmitool sel elist names the module. Replace it in the next
-      maintenance.
-    `,
     dashboard: ['rackwatch-hardware', 'New entries by kind'],
   },
 });
 
+/** Enough for 64 events of 16 bytes. */
 const minFreeBytes = amountLimit(1024, 'Minimum free space in the event log of a BMC, in bytes.');
 
 const bmcEventLogNearlyFull = defineFault({
   name: 'BmcEventLogNearlyFull',
+  action: 'Save and clear the event log of NAME',
   limit: minFreeBytes,
+  metrics: ['bmc_sel_free_bytes', 'bmc_sel_overwrites'],
+  check: measuredCheck({
+    part: 'hardware',
+    source: bmcFacts,
+    metrics: ['bmc_sel_free_bytes', 'bmc_sel_overwrites'],
+    labels: ['member'],
+    find: (series, { limits }) =>
+      groupSeries(series, 'member').flatMap((ofBmc): Fault | [] => {
+        const { member } = ofBmc[0].labels;
+        const read = (name: string) => ofBmc.find(({ metric }) => metric === name)?.value;
+        const freeBytes = read('bmc_sel_free_bytes') ?? Number.POSITIVE_INFINITY;
+        // Most boards record no new events when the log is full. A ring replaces its oldest entries instead.
+        if (freeBytes >= limits.of(minFreeBytes) || read('bmc_sel_overwrites') === 1) return [];
+        const text = `the event log of ${member} is nearly full`;
+        return { state: 'info', thing: thingOf('sensors', member), name: member, member, labels: { member }, text };
+      }),
+  }),
   alert: {
-    file: 'bmc',
+    group: 'bmc',
     component: 'hardware',
     severity: 'info',
-    comment: [
-      '1 KiB is sufficient for 64 events of 16 bytes. Most boards record no new events when the log is full.',
-      'A ring replaces its oldest entries instead.',
-    ],
-    expr: promql`${held('bmc_sel_free_bytes')} < ${minFreeBytes} unless on (${cluster}, member) ${held('bmc_sel_overwrites')} == 1`,
     for: ['1h', 'it is not urgent'],
-    summary: 'The event log of {{ $labels.member }} is nearly full',
-    description: template`
-      The event log of {{ $labels.member }} has {{ $value | humanize1024 }}B left. Save it with ipmitool sel save FILE,
-      then clear it with ipmitool sel clear.
-    `,
+    thingLabels: ['member'],
     dashboard: ['rackwatch-hardware', 'Free space in the event log'],
   },
 });

@@ -18,7 +18,6 @@ import type { CheckContext, LacksInput } from '../framework/check.ts';
 import { defineFault, findingsOfCheck } from '../framework/definition.ts';
 import type { DelayRule } from '../framework/delay-rules.ts';
 import type { DatedFinding, Fault, Finding } from '../framework/finding.ts';
-import { template } from '../framework/template.ts';
 
 /** Many CPUs touch their limit at the start of a heavy task, until the fan has sped up. */
 const DELAY_MS = 5 * MINUTE_MS;
@@ -100,17 +99,12 @@ export const hostOverheating = defineFault({
   delays: [ifItStaysHot],
   check: { part: 'members', lacksInput: untilCooled, find: findOverheated },
   alert: {
-    file: 'hosts',
+    group: 'hosts',
     component: 'hardware',
     severity: 'warning',
     checkDelayMs: DELAY_MS,
     for: ['2m', 'short, because the check has already waited for five minutes'],
     firesFor: findingsOfCheck('HostOverheating', ({ isUnconfirmed }) => !isUnconfirmed),
-    summary: '{{ $labels.name }} is overheating',
-    description: template`
-      {{ $labels.name }} stays at its own critical temperature. It slows down, and may switch off. Check the fans, the
-      heat sink and the dust filters of that server.
-    `,
     dashboard: ['rackwatch-server', 'Faults'],
   },
 });

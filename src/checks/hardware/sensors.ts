@@ -4,16 +4,8 @@ import type { BmcFacts, FaultySensor } from '../../sources/bmc/facts.ts';
 import type { Find } from '../framework/check.ts';
 import { defineFault, type FaultDefinition, findingsOfCheck } from '../framework/definition.ts';
 import { enumerate, type Fault } from '../framework/finding.ts';
-import { heldForeign } from '../framework/recordings.ts';
-import { cluster, delay, promql, template } from '../framework/template.ts';
 import { describeReading } from './sensor-reading.ts';
-import {
-  faultStates,
-  faultStatesIfUnhealthy,
-  faultStatesWithoutPresence,
-  isFaultState,
-  noticeStates,
-} from './sensor-states.ts';
+import { isFaultState, noticeStates } from './sensor-states.ts';
 import {
   componentThing,
   fanOrSupplyIds,
@@ -26,8 +18,6 @@ import {
   sensorThing,
   suppliesOfSensor,
 } from './servers.ts';
-
-export const discreteState = heldForeign('bmc_state', 'bmc_discrete_state');
 
 const thingLabels = ['member', 'sensor', 'number'];
 
@@ -108,35 +98,18 @@ const bmcSensorCritical = defineFault({
   action: 'Check NAME',
   stableText: 'NAME is critical',
   explains: 'BmcSensorWarning',
+  metrics: ['bmc_sensor_state'],
   check: {
     part: 'hardware',
     needs: needsBmc('sensors'),
     find: findSensors(['critical', 'nonrecoverable']),
   },
   alert: {
-    file: 'bmc',
+    group: 'bmc',
     component: 'hardware',
     severity: 'critical',
-    comment: [
-      'Covers threshold sensors, including those without a current reading, because a failed fan may have none.',
-      'States of power supplies, drives and memory have their own alerts: a BMC reports a failed power supply as',
-      '"critical", although the server has another one. The fans and voltages of a server that is switched off can',
-      'be "critical" as well, so such servers are excluded, and so are the sensors of a dead power supply.',
-      'Aggregated over the two critical states.',
-    ],
-    expr: promql`
-      max without (state) (${heldForeign('bmc_sensor_state')}{state=~"critical|nonrecoverable"}) == 1
-      unless on (${cluster}, member, sensor, number) ${discreteState}
-      unless on (${cluster}, member, sensor, number) ${heldForeign('bmc_sensor_unpowered_info')}
-      unless on (${cluster}, member) ${heldForeign('bmc_chassis_power_on')} == 0
-    `,
     for: ['2m', 'two readings; a single one may be noise on the bus'],
     thingLabels,
-    summary: '{{ $labels.sensor }} of {{ $labels.member }} is critical',
-    description: template`
-      The BMC of {{ $labels.member }} reports {{ $labels.sensor }} as critical. A server that overheats switches itself
-      off. ipmitool sensor get '{{ $labels.sensor }}' shows the reading and its thresholds.
-    `,
     dashboard: ['rackwatch-hardware', 'Sensors beyond their limits'],
   },
 });
@@ -145,27 +118,17 @@ const bmcSensorWarning = defineFault({
   name: 'BmcSensorWarning',
   action: 'Check NAME',
   stableText: 'NAME is out of its range',
+  metrics: ['bmc_sensor_state'],
   check: {
     part: 'hardware',
     find: findSensors(['noncritical']),
   },
   alert: {
-    file: 'bmc',
+    group: 'bmc',
     component: 'hardware',
     severity: 'warning',
-    expr: promql`
-      max without (state) (${heldForeign('bmc_sensor_state')}{state="noncritical"}) == 1
-      unless on (${cluster}, member, sensor, number) ${discreteState}
-      unless on (${cluster}, member, sensor, number) ${heldForeign('bmc_sensor_unpowered_info')}
-      unless on (${cluster}, member) ${heldForeign('bmc_chassis_power_on')} == 0
-    `,
     for: ['15m', 'fans pass this range when they change their speed'],
     thingLabels,
-    summary: '{{ $labels.sensor }} of {{ $labels.member }} is out of its range',
-    description: template`
-      {{ $labels.sensor }} of {{ $labels.member }} has exceeded its first threshold for ${delay}. ipmitool sensor get
-      '{{ $labels.sensor }}' shows the reading and its thresholds. Compare it with its earlier readings.
-    `,
     dashboard: ['rackwatch-hardware', 'Sensors beyond their limits'],
   },
 });
@@ -178,30 +141,13 @@ const bmcSensorFault = defineFault({
     find: findFaultStates,
   },
   alert: {
-    file: 'bmc',
+    group: 'bmc',
     component: 'hardware',
     severity: 'warning',
-    comment: [
-      'States of discrete sensors, except those of power supplies and drives, which have their own alerts. Power',
-      'units and cables share states such as failure_detected with power supplies, processors and drives. For these',
-      'states, the rule excludes sensors that report presence. A reset is only a fault on a watchdog.',
-    ],
-    expr: promql`
-      ${discreteState}{state=~"${faultStates}"} == 1
-      or ${discreteState}{state=~"${faultStatesWithoutPresence}"} == 1
-      unless on (${cluster}, member, sensor, number) ${discreteState}{state=~"presence_detected|drive_presence"}
-      or ${discreteState}{state=~"${faultStatesIfUnhealthy}"} == 1
-      and on (${cluster}, member, sensor, number) ${heldForeign('bmc_sensor_state')}{state="noncritical"} == 1
-    `,
     for: ['2m', 'two readings of the BMC'],
     thingLabels,
     otherLabels: ['state'],
     firesFor: findingsOfCheck('BmcSensorFault', ({ state }) => state !== 'info'),
-    summary: '{{ $labels.sensor }} of {{ $labels.member }} reports {{ $labels.state }}',
-    description: template`
-      {{ $labels.sensor }} of {{ $labels.member }} has been in the state {{ $labels.state }} for ${delay}. ipmitool sel
-      elist shows the time of the change, and other events at that time.
-    `,
     dashboard: ['rackwatch-server', 'States of discrete sensors'],
   },
 });

@@ -10,10 +10,8 @@ import { isInstalled, removedSupplies } from '../../model/redundancy/services/ha
 import { thingId, thingOf } from '../../model/things.ts';
 import type { BmcFacts } from '../../sources/bmc/facts.ts';
 import type { Find } from '../framework/check.ts';
-import { defineFault, type FaultDefinition, findingsOfChecks } from '../framework/definition.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import { type Fault, severityItems } from '../framework/finding.ts';
-import { fromHistory, heldForeign } from '../framework/recordings.ts';
-import { cluster, promql, template } from '../framework/template.ts';
 import { forEachServer, needsBmc } from './servers.ts';
 
 type Supply = BmcFacts['powerSupplies'][number];
@@ -55,12 +53,11 @@ const findSupplies = (severities: Readonly<Record<string, Fault['state']>>): Fin
     }),
   );
 
-const psuFailed = heldForeign('bmc_psu_failed', '{__name__=~"bmc_psu_(failed|configuration_error)"}');
-
 const bmcPsuFailed = defineFault({
   name: 'BmcPsuFailed',
   action: 'Replace the power supply NAME',
   inputs: ['bmc-supplies'],
+  metrics: ['bmc_psu_failed', 'bmc_psu_configuration_error'],
   check: {
     part: 'hardware',
     needs: needsBmc('power-supplies'),
@@ -71,17 +68,11 @@ const bmcPsuFailed = defineFault({
     }),
   },
   alert: {
-    file: 'bmc',
+    group: 'bmc',
     component: 'hardware',
     severity: 'warning',
-    expr: promql`${psuFailed} == 1`,
     for: ['2m', 'two readings of the BMC'],
     thingLabels: ['member', 'psu', 'id'],
-    summary: 'Power supply {{ $labels.psu }} of {{ $labels.member }} has failed',
-    description: template`
-      {{ $labels.member }} only has its other power supply. ipmitool sdr type 'Power Supply' shows the states. Replace
-      {{ $labels.psu }}; the server can keep running.
-    `,
     dashboard: ['rackwatch-hardware', 'Power supplies'],
   },
 });
@@ -98,12 +89,11 @@ export function supplyStateText(supply: Supply): string {
   return reportsHealth(supply) ? 'works' : 'does not report whether it works';
 }
 
-const psuInputLost = heldForeign('bmc_psu_input_lost', '{__name__=~"bmc_psu_(input_lost|input_out_of_range)"}');
-
 const bmcPsuInputLost = defineFault({
   name: 'BmcPsuInputLost',
   action: 'Check the cable and the feed of the power supply NAME',
   inputs: ['bmc-supplies'],
+  metrics: ['bmc_psu_input_lost', 'bmc_psu_input_out_of_range'],
   check: {
     part: 'hardware',
     find: findSupplies({
@@ -112,18 +102,11 @@ const bmcPsuInputLost = defineFault({
     }),
   },
   alert: {
-    file: 'bmc',
+    group: 'bmc',
     component: 'hardware',
     severity: 'warning',
-    expr: promql`${psuInputLost} == 1`,
     for: ['2m', 'ignores the switchover of a transfer switch, and short voltage drops'],
     thingLabels: ['member', 'psu', 'id'],
-    reports: findingsOfChecks('BmcPsuFailed'),
-    summary: 'Power supply {{ $labels.psu }} of {{ $labels.member }} has no input power',
-    description: template`
-      The input voltage of {{ $labels.psu }} of {{ $labels.member }} is missing or out of range. If other devices report
-      the same, the cause is a PDU, a fuse or the UPS. Check the PDU first, then the cable.
-    `,
     dashboard: ['rackwatch-hardware', 'Power supplies'],
   },
 });
@@ -132,33 +115,25 @@ const bmcPsuFailurePredicted = defineFault({
   name: 'BmcPsuFailurePredicted',
   action: 'Replace the power supply NAME',
   inputs: ['bmc-supplies'],
+  metrics: ['bmc_psu_failure_predicted'],
   check: {
     part: 'hardware',
     find: findSupplies({ 'predicts its failure': 'degraded' }),
   },
   alert: {
-    file: 'bmc',
+    group: 'bmc',
     component: 'hardware',
     severity: 'warning',
-    expr: promql`${heldForeign('bmc_psu_failure_predicted')} == 1`,
     for: ['15m', 'the cause may be a single reading of a fan or a temperature'],
     thingLabels: ['member', 'psu', 'id'],
-    reports: findingsOfChecks('BmcPsuFailed', 'BmcPsuInputLost'),
-    summary: 'Power supply {{ $labels.psu }} of {{ $labels.member }} predicts its failure',
-    description:
-      '{{ $labels.psu }} of {{ $labels.member }} predicts its failure, or works with a warning. Order a spare one now.',
     dashboard: ['rackwatch-hardware', 'Power supplies'],
   },
 });
 
-const formerSupplies = fromHistory(
-  'member:bmc_psu_present:seen6h',
-  promql`group by (${cluster}, member, psu, id) (max_over_time(bmc_psu_present[6h]) == 1 or last_over_time(ALERTS{alertname="BmcPsuRemoved"}[6h]))`,
-);
-
 const bmcPsuRemoved = defineFault({
   name: 'BmcPsuRemoved',
   action: 'Insert the power supply NAME',
+  metrics: ['bmc_psu_present'],
   check: {
     part: 'hardware',
     find: forEachServer(({ bmc, owner, target }, { check, hasSeen }) =>
@@ -168,25 +143,11 @@ const bmcPsuRemoved = defineFault({
     ),
   },
   alert: {
-    file: 'bmc',
+    group: 'bmc',
     component: 'hardware',
     severity: 'warning',
-    comment: [
-      'A bay that was always empty is not a fault. The alert keeps itself firing until the power supply is back,',
-      'because a query over the whole absence would read weeks of samples at each evaluation.',
-    ],
-    expr: promql`
-      ${heldForeign('bmc_psu_present')} == 0
-      and on (${cluster}, member, psu, id) ${formerSupplies}
-    `,
     for: ['15m', 'time to exchange a power supply'],
     thingLabels: ['member', 'psu', 'id'],
-    summary: 'Power supply {{ $labels.psu }} of {{ $labels.member }} is missing',
-    description: template`
-      {{ $labels.psu }} of {{ $labels.member }} was there, and is now missing: it was removed, or is so defective that
-      the BMC does not detect it. {{ $labels.member }} only has its other power supply. Insert one, or silence the alert
-      if the bay is to stay empty.
-    `,
     dashboard: ['rackwatch-hardware', 'Power supplies'],
   },
 });

@@ -21,8 +21,7 @@ import type { CheckContext, CheckInput } from '../framework/check.ts';
 import { defineFault, type FaultDefinition, findingsOfCheck, mutedWithMember } from '../framework/definition.ts';
 import { waitsAtMost } from '../framework/delay-rules.ts';
 import type { Fault, Wait } from '../framework/finding.ts';
-import { template } from '../framework/template.ts';
-import { networkIds, ofSegmentOr, type PortFault, portThing, withSegmentFaults } from './port-faults.ts';
+import { networkIds, type PortFault, portThing, withSegmentFaults } from './port-faults.ts';
 
 type Family = (typeof families)[number];
 
@@ -47,17 +46,12 @@ const instanceAddressLost = defineFault({
   ],
   check: { part: 'instances', find: findMissingAddresses },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'instances',
     severity: 'warning',
     for: ['7m', 'the addresses of an instance are read every five minutes'],
     labels: mutedWithMember,
     firesFor: findingsOfCheck('InstanceAddressLost', ({ subject }) => subject.keys.at(-1) !== NOTE),
-    summary: `${ofSegmentOr('Instances get no address from a network', 'A running instance has no address')}: {{ $labels.name }}`,
-    description: template`
-      The instance has lost its address, or has not got one from DHCP. If other instances of the network are affected,
-      its DHCP server does not run or has no free address. Otherwise check the network service in the instance.
-    `,
     dashboard: ['rackwatch-instances', 'Faults'],
   },
 });

@@ -5,7 +5,7 @@ import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { type Check, type CheckContext, runCheck } from '../framework/check.ts';
 import type { FaultDefinition } from '../framework/definition.ts';
 import { type Finding, findingKey } from '../framework/finding.ts';
-import type { Limit, Limits } from '../framework/template.ts';
+import type { Limit, Limits } from '../framework/limit.ts';
 
 /** Undefined if the text is no value that `limits` would accept. */
 export function parseThreshold(text: string | undefined, { kind }: Limit): number | undefined {

@@ -3,10 +3,6 @@ import { instanceName } from '../../model/instances/index-of-instances.ts';
 import { currentList } from '../../model/known-list.ts';
 import { type InstanceFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import type { Fault } from '../framework/finding.ts';
-import { cluster, type Text, template } from '../framework/template.ts';
-
-/** Each `alertHint` of a frozen instance starts with these words, by which the texts of its alert recognise it. */
-const FROZEN = 'It is frozen';
 
 export const copyHints = [
   'A copy or a snapshot may have frozen it until that ends',
@@ -20,15 +16,10 @@ export function describeFrozen(instance: InstanceFacts, facts: FactsView): Parti
     return {
       text: `${name} was paused, and is frozen`,
       plural: 'instances were paused',
-      alertHint: `${FROZEN}, because a user has paused it`,
     };
   const frozen = { text: `${name} is frozen`, plural: 'instances are frozen' };
   const copy = currentList(facts, lxdFacts, 'copyOperations').find((operation) => operation.instance === name);
-  if (!copy) return { ...frozen, hint: copyHints[0], alertHint: `${FROZEN}. ${copyHints[0]}` };
+  if (!copy) return { ...frozen, hint: copyHints[0] };
   const hint = `The operation "${copy.description}" has not ended`;
-  return { ...frozen, hint, alertHint: `${FROZEN}. ${hint}`, action: 'Wait for the operation to end' };
+  return { ...frozen, hint, action: 'Wait for the operation to end' };
 }
-
-/** For the texts of `InstanceDown`. */
-export const ifFrozen = (text: Text, otherwise: Text): Text =>
-  template`{{ if printf "rackwatch_alert_diagnosis_info{alert='InstanceDown', ${cluster}=%q, project=%q, name=%q, hint=~'${FROZEN}.*'}" $labels.${cluster} $labels.project $labels.name | query }}${text}{{ else }}${otherwise}{{ end }}`;

@@ -15,9 +15,8 @@ import { bothFrom, ifTwoSidesRepeat } from '../framework/conflicts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../framework/definition.ts';
 import { ifItLasts } from '../framework/delay-rules.ts';
 import { enumerate, type Fault } from '../framework/finding.ts';
-import { template } from '../framework/template.ts';
 import { STATE_DELAY_SECONDS } from './addresses.ts';
-import { networkIds, ofSegmentOr, type PortFault, portThing, withSegmentFaults } from './port-faults.ts';
+import { networkIds, type PortFault, portThing, withSegmentFaults } from './port-faults.ts';
 
 const instanceAddressDuplicate = defineFault({
   name: 'InstanceAddressDuplicate',
@@ -32,17 +31,11 @@ const instanceAddressDuplicate = defineFault({
     find: ({ facts }) => [...listConflicts(facts).flatMap(describeConflict), ...findSharedUplinkAddresses(facts)],
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'instances',
     severity: 'warning',
     for: ['7m', 'the addresses of an instance are read every five minutes'],
     labels: mutedWithMember,
-    summary: 'The address of {{ $labels.name }} is in use twice',
-    description: template`
-      Another instance, the gateway or another network on the uplink has the same address, so connections reach
-      either of them. A copy of an instance may have kept the static address or the machine id of its original: stop it,
-      and change that. For a network, change volatile.network.ipv4.address or its IPv6 counterpart.
-    `,
     dashboard: ['rackwatch-instances', 'Faults'],
   },
 });
@@ -108,16 +101,11 @@ const instanceOutsideBridge = defineFault({
   delays: [ifItLasts(BRIDGE_DELAY_SECONDS)],
   check: { part: 'instances', find: findDetachedPorts },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'instances',
     severity: 'warning',
     for: ['3m', 'the ports of a bridge are read once a minute'],
     labels: mutedWithMember,
-    summary: `${ofSegmentOr('A bridge has lost ports', 'A running instance is cut off from its bridge')}: {{ $labels.name }}`,
-    description: template`
-      Its interface on {{ $labels.member }} is not a port of the bridge, so it keeps its address but reaches nothing.
-      A restart of the network of the host can do that. Restart the instance, or add the interface with ip link.
-    `,
     dashboard: ['rackwatch-instances', 'Faults'],
   },
 });

@@ -7,12 +7,11 @@ import { lxdFacts, type MemoryFacts } from '../../sources/lxd/facts.ts';
 import type { MissingInput } from '../framework/check.ts';
 import { type CheckInput, forEachTarget } from '../framework/check.ts';
 import { type Counter, countsOf, totalOf } from '../framework/counts.ts';
-import { defineFault, type FaultDefinition, inProject, projectOption, projectSuffix } from '../framework/definition.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import { ifItLasts } from '../framework/delay-rules.ts';
 import type { Fault, Finding } from '../framework/finding.ts';
 import { ratioLimit } from '../framework/limit.ts';
 import { untilCounted } from '../framework/missing-input.ts';
-import { template } from '../framework/template.ts';
 import { isOfInstanceInUse, mayBeInUse } from './in-use.ts';
 
 const maxMemoryUsed = ratioLimit(0.97, 'Used memory of an instance without its page cache, as a ratio of its limit.');
@@ -50,15 +49,10 @@ const instanceMemoryExhausted = defineFault({
     ),
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'instances',
     severity: 'warning',
     for: ['5m', 'a short peak ends by itself, or the kernel kills a process'],
-    summary: '{{ $labels.name }} is at its memory limit',
-    description: template`
-      No memory is left for the page cache, so the kernel keeps dropping and rereading the programs of the instance.
-      It can stall like this for hours without an OOM kill. Raise limits.memory, or restart the service that has grown.
-    `,
     dashboard: ['rackwatch-instances', 'Faults'],
   },
 });
@@ -108,17 +102,11 @@ const instanceOutOfMemory = defineFault({
   metrics: ['lxd_memory_OOM_kills_total'],
   check: { part: 'instances', counter: kills, lacksInput: untilCounted(kills, isOfInstanceInUse), find: findKills },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'instances',
     severity: 'warning',
     thingLabels: ['project', 'name'],
     otherLabels: ['type'],
-    summary: template`{{ $labels.name }}${projectSuffix} ran out of memory`,
-    description: template`
-      The kernel has killed processes in {{ $labels.name }}${inProject} within the last 15 minutes,
-      because the instance reached its memory limit. Check which services are missing there, then lxc (or incus) config
-      get {{ $labels.name }} limits.memory${projectOption}.
-    `,
     dashboard: ['rackwatch-instance', 'OOM kills and crashes'],
   },
 });

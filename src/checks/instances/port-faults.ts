@@ -30,10 +30,6 @@ interface SegmentFault {
   readonly action?: string;
 }
 
-/** For the text of an alert whose thing can also be the segment. */
-export const ofSegmentOr = (ofSegment: string, ofPort: string): string =>
-  `{{ if match "^network" $labels.thing }}${ofSegment}{{ else }}${ofPort}{{ end }}`;
-
 const areSeveral = (found: readonly PortFault[]): boolean => new Set(found.map(({ port }) => port.instance)).size > 1;
 
 /**

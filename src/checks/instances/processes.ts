@@ -11,7 +11,6 @@ import { type DelayRule, ifItLasts, waitsAtMost } from '../framework/delay-rules
 import { type Fault, plural } from '../framework/finding.ts';
 import { amountLimit, ratioLimit } from '../framework/limit.ts';
 import { untilCounted } from '../framework/missing-input.ts';
-import { template } from '../framework/template.ts';
 import { STATE_DELAY_SECONDS } from './addresses.ts';
 import { commandToShowLog } from './commands.ts';
 import { isOfInstanceInUse } from './in-use.ts';
@@ -51,17 +50,11 @@ const instanceRestartLoop = defineFault({
     find: findRestartLoops,
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'instances',
     severity: 'warning',
     for: ['2m', 'the count already delays the alert'],
     labels: mutedWithMember,
-    summary: '{{ $labels.name }} restarts again and again',
-    description: template`
-      The instance crashes or reboots soon after each start, and the server starts it again. It is listed as running,
-      but its services are interrupted. lxc (or incus) console --show-log shows its messages since the last start. For a
-      virtual machine on LXD, use info instead of console.
-    `,
     dashboard: ['rackwatch-instances', 'Faults'],
   },
 });
@@ -124,16 +117,11 @@ const instanceProcessesExhausted = defineFault({
   limit: processesUsed,
   check: { part: 'instances', find: findExhausted },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'instances',
     severity: 'warning',
     for: ['7m', 'without the metrics, the state of an instance is read every five minutes'],
     labels: mutedWithMember,
-    summary: '{{ $labels.name }} is at its limit of processes',
-    description: template`
-      At the limit, its programs cannot start processes or threads, and logins fail too. Raise limits.processes, which
-      needs no restart, and then look for the program that has too many.
-    `,
     dashboard: ['rackwatch-instances', 'Faults'],
   },
 });

@@ -10,11 +10,10 @@ import { thingOf } from '../../model/things.ts';
 import { instanceThing } from '../../model/things-of-facts.ts';
 import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { type CheckInput, forEachTarget } from '../framework/check.ts';
-import { defineFault, type FaultDefinition, inProject, projectOption, projectSuffix } from '../framework/definition.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import { type Fault, type Labels, ofMember } from '../framework/finding.ts';
 import { amountLimit, ratioLimit } from '../framework/limit.ts';
 import { unreadIf } from '../framework/missing-input.ts';
-import { template } from '../framework/template.ts';
 
 const maxImageDays = amountLimit(45, 'Maximum time since the server last updated its images, in days.');
 
@@ -41,16 +40,10 @@ const imagesNotUpdated = defineFault({
     ),
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'lxd',
     severity: 'info',
     thingLabels: ['project'],
-    summary: template`Images${inProject} have not been updated for {{ $value | humanizeDuration }}`,
-    description: template`
-      The server searches for new images every few hours, but has stored none for {{ $value | humanizeDuration }}. New
-      instances start with old packages and their vulnerabilities. Check in the log of LXD or Incus whether it reaches
-      the image server.
-    `,
     dashboard: ['rackwatch-instances', 'Newest image by project'],
   },
 });
@@ -80,16 +73,11 @@ const projectQuotaNear = defineFault({
     ),
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'instances',
     severity: 'info',
     for: ['30m', 'builds and migrations temporarily need space'],
     thingLabels: ['project', 'resource'],
-    summary: 'Project {{ $labels.project }} uses {{ $value | humanizePercentage }} of its {{ $labels.resource }}',
-    description: template`
-      Project {{ $labels.project }} uses {{ $value | humanizePercentage }} of its limit for {{ $labels.resource }}. The
-      server rejects anything above the limit. lxc (or incus) project info {{ $labels.project }} shows all limits.
-    `,
     dashboard: ['rackwatch-instances', 'Limits of the projects'],
   },
 });
@@ -115,18 +103,12 @@ const snapshotOverdue = defineFault({
       })),
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'instances',
     severity: 'warning',
     for: ['1h', 'the server creates its snapshots one after the other'],
     thingLabels: ['project', 'name', 'pool', 'volume'],
     otherLabels: ['member'],
-    summary: template`Snapshots of {{ $labels.name }}{{ $labels.volume }}${projectSuffix} are overdue`,
-    description: template`
-      According to the schedule, {{ with $labels.name }}instance {{ . }}{{ end }}{{ with $labels.volume }}volume
-      {{ . }}{{ end }}${inProject} has missed two snapshots. Changes since the last snapshot are
-      not protected. The log of the server shows the reason.
-    `,
     dashboard: ['rackwatch-instances', 'Snapshots by schedule'],
   },
 });
@@ -146,18 +128,12 @@ const instanceDiskNearlyFull = defineFault({
     find: findFullDisks,
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'instances',
     severity: 'warning',
     for: ['30m', 'a build or a database dump temporarily needs space'],
     thingLabels: ['project', 'name'],
     otherLabels: ['type', 'device', 'fstype', 'mountpoint'],
-    summary: template`{{ $labels.name }}${projectSuffix} uses {{ $value | humanizePercentage }} of a disk`,
-    description: template`
-      {{ $labels.name }}${inProject} uses {{ $value | humanizePercentage }} of a disk
-      ({{ or $labels.mountpoint $labels.device }}). When it is full, programs in the instance fail at
-      their next write. Run df there, then lxc (or incus) config device show {{ $labels.name }}${projectOption}.
-    `,
     dashboard: ['rackwatch-instance', 'File systems'],
   },
 });

@@ -1,5 +1,5 @@
 import { viewCluster } from '../../model/cluster-view.ts';
-import { instanceName, knownInstances } from '../../model/instances/index-of-instances.ts';
+import { instanceName, instancesByName, knownInstances } from '../../model/instances/index-of-instances.ts';
 import {
   displacedInstances,
   expectsRunning,
@@ -12,21 +12,13 @@ import { instanceThing } from '../../model/things-of-facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { probesFacts } from '../../sources/probes/facts.ts';
 import { withSeveralServers, withVirtualMachines } from '../framework/applies.ts';
-import {
-  defineFault,
-  type FaultDefinition,
-  inProject,
-  mutedWithMember,
-  projectOption,
-  projectSuffix,
-  type SelectFindings,
-} from '../framework/definition.ts';
+import type { CheckContext } from '../framework/check.ts';
+import { type Counter, countsOf, idOfCount } from '../framework/counts.ts';
+import { defineFault, type FaultDefinition, mutedWithMember, type SelectFindings } from '../framework/definition.ts';
 import { afterAChange } from '../framework/delay-rules.ts';
-import { isAbsence, ofMember } from '../framework/finding.ts';
-import { fromHistory, heldAs, heldLxd } from '../framework/recordings.ts';
-import { delay, promql, template } from '../framework/template.ts';
+import { type Fault, isAbsence, ofMember } from '../framework/finding.ts';
+import { isCurrent, untilMeasured } from '../framework/measured.ts';
 import { commandToMoveBack, commandToStart } from './commands.ts';
-import { ifFrozen } from './frozen.ts';
 import { findDownInstances, instanceFields, pluralStopHints, quoteLastFailure, whileItMayRestart } from './stopped.ts';
 import { instanceStopUnexplained } from './unexplained-stops.ts';
 
@@ -39,10 +31,6 @@ const downInstances: SelectFindings = (findings) => {
   );
   return findings.filter(({ check, member = '' }) => check === 'InstanceDown' && !absent.has(member));
 };
-
-const adviceIfFrozen = template`Unless a copy or a snapshot is running, resume it: lxc (or incus) start {{ $labels.name }}${projectOption}`;
-
-const adviceIfStopped = template`If it has crashed, read its console log before a start erases it: lxc (or incus) console {{ $labels.name }} --show-log${projectOption}. For a failed start, or a virtual machine on LXD, use info instead of console.`;
 
 const instanceDown = defineFault({
   name: 'InstanceDown',
@@ -61,20 +49,16 @@ const instanceDown = defineFault({
     find: findDownInstances,
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'instances',
     severity: 'warning',
-    comment: ['Without a sign of a crash or a failed start, rackwatch exposes the series four minutes later.'],
     for: ['1m', 'an instance that restarts itself stops first'],
     labels: mutedWithMember,
     thingLabels: ['project', 'name'],
     otherLabels: ['member'],
+    // A replica that has missed a crash would report it once more, as a requested stop.
+    isAboutReach: true,
     firesFor: downInstances,
-    summary: template`{{ $labels.name }}${projectSuffix} is ${ifFrozen('frozen', 'down')}`,
-    description: template`
-      {{ $labels.name }}${inProject} on {{ $labels.member }} should run, but does not.
-      ${ifFrozen(adviceIfFrozen, adviceIfStopped)}
-    `,
     dashboard: ['rackwatch-instance', 'Expected state'],
   },
 });
@@ -98,20 +82,13 @@ const instanceDisplaced = defineFault({
       })),
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'instances',
     severity: 'info',
     for: ['2h', 'time to move the instance back manually'],
-    labels: { absent: '{{ $labels.origin }}', maintenance: 'expected' },
+    labels: { absent: 'origin', maintenance: 'expected' },
     thingLabels: ['project', 'name'],
     otherLabels: ['member', 'origin'],
-    summary: template`{{ $labels.name }}${projectSuffix} has not returned to its member`,
-    description: template`
-      {{ $labels.name }} is still on {{ $labels.member }}, although {{ $labels.origin }}, from which it was evacuated,
-      returned ${delay} ago. To move it back, stop it, run lxc (or incus) move {{ $labels.name }} --target
-      {{ $labels.origin }}${projectOption}, and start it again. Don't stop an ephemeral instance, because that deletes
-      it.
-    `,
     dashboard: ['rackwatch-instances', 'Displaced instances'],
   },
 });
@@ -134,16 +111,11 @@ const instanceWithoutDestination = defineFault({
         })),
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'instances',
     severity: 'info',
     for: ['60m', 'time to change several members, groups or projects'],
     labels: mutedWithMember,
-    summary: '{{ $labels.name }} can only run on {{ $labels.member }}',
-    description: template`
-      If {{ $labels.member }} fails or is evacuated, {{ $labels.name }} stays down, even if other members have enough
-      memory. Compare its architecture, cluster group and project with lxc (or incus) cluster list.
-    `,
     dashboard: ['rackwatch-instances', 'Faults'],
   },
 });
@@ -174,20 +146,13 @@ const instanceEndedByItself = defineFault({
         })),
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'instances',
     severity: 'warning',
     for: ['1m', 'an instance that restarts itself stops first'],
     labels: mutedWithMember,
     thingLabels: ['project', 'name'],
     otherLabels: ['member'],
-    summary: template`{{ $labels.name }}${projectSuffix} has stopped by itself`,
-    description: template`
-      {{ $labels.name }}${inProject} on {{ $labels.member }} has stopped without a request: it was shut down from
-      inside, or its first process ended. The server does not start it again. Read its console log before a start erases
-      it: lxc (or incus) console {{ $labels.name }} --show-log${projectOption}. For a virtual machine on LXD, use info
-      instead of console.
-    `,
     dashboard: ['rackwatch-instance', 'OOM kills and crashes'],
   },
 });
@@ -212,49 +177,59 @@ const instanceStartsAtBoot = defineFault({
         })),
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'instances',
+    // The owner may want it that way.
     severity: 'none',
-    comment: ['Notifies nobody, because the owner may want it that way.'],
     for: ['30m', 'time to start an instance after its import'],
-    summary: '{{ $labels.name }} is stopped, but will start when its server boots',
-    description: template`
-      An imported backup or a restored snapshot has the power state of its original. If the instance is only a spare
-      copy, set boot.autostart=false, or it starts at the next boot with the addresses of its original.
-    `,
     dashboard: ['rackwatch-instances', 'Faults'],
   },
 });
 
-const instanceAgentSeen = heldAs(
-  'instance_agent_seen',
-  fromHistory(
-    'name:instance_agent_up:seen1d',
-    'max_over_time(lxd_instance_agent_up[1d]) == 1 or max_over_time(incus_instance_agent_up[1d]) == 1',
-  ),
-);
+/** The count with the key `up` outlasts its agent by a day. Virtual machines that never had an agent lack it. */
+const agents: Counter = {
+  counts: 'value',
+  windowMinutes: 24 * 60,
+  isStored: true,
+  read({ samples }, visit) {
+    for (const metric of ['lxd_instance_agent_up', 'incus_instance_agent_up'])
+      samples(metric, ['project', 'name'], (keys, value) => visit([...keys, value === 1 ? 'up' : 'down'], 1));
+  },
+};
+
+function findLostAgents({ counts, facts }: CheckContext): readonly Fault[] {
+  const silent = countsOf(counts, agents).filter((count) => isCurrent(count) && count.keys[2] === 'down');
+  return silent.flatMap(({ keys: [project = '', name = ''] }): Fault | [] => {
+    const instance = instancesByName(facts).get(`${project}/${name}`);
+    if (!instance || !counts.get(agents)?.has(idOfCount([project, name, 'up']))) return [];
+    return {
+      ...instanceFields(instance),
+      state: 'info',
+      labels: { project, name },
+      text: `the agent in ${project}/${name} does not respond any more`,
+      plural: 'agents of virtual machines do not respond any more',
+      hint: 'Its memory, file systems and addresses are unknown',
+    };
+  });
+}
 
 const instanceAgentGone = defineFault({
   name: 'InstanceAgentGone',
+  action: 'Start the agent in NAME',
   applies: withVirtualMachines,
+  metrics: ['lxd_instance_agent_up'],
+  check: {
+    part: 'instances',
+    counter: agents,
+    find: findLostAgents,
+    lacksInput: untilMeasured(agents, ['project', 'name'], lxdFacts),
+  },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'instances',
     severity: 'info',
-    comment: [
-      'Ignores virtual machines that never had an agent, such as those with another operating system. The recording',
-      'rule `instance_agent_seen` queries the metrics of LXD and Incus separately, because max_over_time() removes',
-      'the metric name: on the day of a migration from LXD to Incus, one selector for both would return duplicate',
-      'series.',
-    ],
-    expr: promql`${heldLxd('instance_agent_up')} == 0 and ${instanceAgentSeen}`,
     for: ['30m', 'the agent of a virtual machine starts last, also during upgrades'],
-    summary: template`The agent in {{ $labels.name }}${projectSuffix} does not respond any more`,
-    description: template`
-      The agent of the virtual machine {{ $labels.name }}${inProject} responded within the last
-      day, but not for ${delay}. The virtual machine runs, but its memory, file systems and addresses are unknown, and
-      alerts about them cannot fire. Start the agent in it with systemctl start lxd-agent (or incus-agent).
-    `,
+    thingLabels: ['project', 'name'],
     dashboard: ['rackwatch-instance', 'VM agent'],
   },
 });

@@ -4,7 +4,6 @@ import type { CheckInput } from '../framework/check.ts';
 import { defineFault, mutedWithMember } from '../framework/definition.ts';
 import { ifItLasts } from '../framework/delay-rules.ts';
 import type { Fault } from '../framework/finding.ts';
-import { template } from '../framework/template.ts';
 import { commandToStart } from './commands.ts';
 import { instanceFields } from './stopped.ts';
 
@@ -35,17 +34,11 @@ export const instanceStopUnexplained = defineFault({
   delays: [ifItLasts(timing.instance.shortStop / 1000)],
   check: { part: 'instances', find: findUnexplainedStops },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'instances',
     severity: 'warning',
-    comment: ['rackwatch exposes the series from four minutes after the stop.'],
     for: ['1m', 'five minutes in all, as for a requested stop'],
     labels: mutedWithMember,
-    summary: '{{ $labels.name }} has stopped for an unknown reason',
-    description: template`
-      The instance stopped on {{ $labels.member }} while rackwatch received no events. If nobody stopped it, read its
-      console log, and then start it. If it may stay stopped, set user.rackwatch.may_stop=true on it.
-    `,
     dashboard: ['rackwatch-instances', 'Faults'],
   },
 });

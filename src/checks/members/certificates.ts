@@ -12,7 +12,6 @@ import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import { type Fault, plural } from '../framework/finding.ts';
 import { amountLimit } from '../framework/limit.ts';
 import { oneOf } from '../framework/pattern.ts';
-import { template } from '../framework/template.ts';
 
 const minDaysLeft = amountLimit(30, 'Minimum remaining validity of a certificate, in days.');
 
@@ -88,18 +87,12 @@ const certificateExpiring = defineFault({
         .map(({ fault }) => fault),
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'lxd',
     severity: 'warning',
     for: ['1h', 'not urgent after years of validity'],
     thingLabels: ['kind', 'name', 'fingerprint'],
     otherLabels: ['member'],
-    summary:
-      'Certificate {{ if eq $labels.kind "cluster" }}API{{ else }}{{ $labels.kind }}{{ end }} {{ with $labels.name }}{{ . }} {{ end }}({{ $labels.fingerprint }}) {{ if lt $value 0.0 }}has expired{{ else }}expires in {{ $value | humanizeDuration }}{{ end }}',
-    description: template`
-      When the certificate of the API expires, nothing can connect to LXD or Incus over the network. Other kinds
-      affect only the user of the certificate. Renew it before it expires; the runbook has the commands.
-    `,
     dashboard: ['rackwatch-maintenance', 'Certificates'],
   },
 });
@@ -116,18 +109,11 @@ const certificateExpiresSoon = defineFault({
     find: (input) => describeCertificates(input).flatMap(({ fault, isUrgent }) => (isUrgent ? [fault] : [])),
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'lxd',
     severity: 'critical',
     for: ['10m', 'time to correct a wrong clock on the host of rackwatch'],
     thingLabels: ['kind', 'name', 'fingerprint'],
-    summary:
-      'Certificate {{ if eq $labels.kind "cluster" }}API{{ else }}{{ $labels.kind }}{{ end }} ({{ $labels.fingerprint }}) {{ if lt $value 0.0 }}has expired{{ else }}expires in {{ $value | humanizeDuration }}{{ end }}',
-    description: template`
-      The certificate expires very soon, or has expired. When that of the API or of a server expires,
-      connections to LXD or Incus fail at once. With the kind own, rackwatch loses its access. Renew it today; the runbook has
-      the commands.
-    `,
     dashboard: ['rackwatch-maintenance', 'Certificates'],
   },
 });

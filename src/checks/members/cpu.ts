@@ -4,7 +4,6 @@ import { thingOf } from '../../model/things.ts';
 import type { CheckContext } from '../framework/check.ts';
 import { type Counter, idOfCount, totalOf } from '../framework/counts.ts';
 import { defineFault } from '../framework/definition.ts';
-import { template } from '../framework/template.ts';
 
 const WINDOW_MINUTES = 30;
 const SATURATED_RATIO = 0.9;
@@ -62,15 +61,11 @@ export const hostCpuSaturated = defineFault({
         })),
   },
   alert: {
-    file: 'hosts',
+    group: 'hosts',
     component: 'lxd',
+    // The work may be intended. Probes report a service that suffers from it.
     severity: 'none',
-    comment: ['Notifies nobody, because the work may be intended. Probes report a service that suffers from it.'],
     for: ['5m', 'short, because the check already covers half an hour'],
-    summary: '{{ $labels.name }} uses nearly all its CPU time',
-    description: template`
-      Its instances may wait for a CPU, and respond slowly. top on that server shows the busiest processes.
-    `,
     dashboard: ['rackwatch-server', 'Faults'],
   },
 });

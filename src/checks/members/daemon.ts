@@ -12,7 +12,6 @@ import { defineFault, type FaultDefinition, mutedInMaintenance } from '../framew
 import { memberSuffix, ofMember } from '../framework/finding.ts';
 import { unreadIf } from '../framework/missing-input.ts';
 import { oneOf } from '../framework/pattern.ts';
-import { delay, template } from '../framework/template.ts';
 import { findWrongClocks } from './hosts.ts';
 import { poolFields } from './pools.ts';
 
@@ -56,17 +55,12 @@ const serverWarningActive = defineFault({
     ),
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'lxd',
     severity: 'warning',
     for: ['15m', 'LXD resolves many of its warnings itself'],
     labels: mutedInMaintenance,
     thingLabels: ['member', 'warning'],
-    summary: 'The server warns{{ with $labels.member }} on {{ . }}{{ end }}: {{ $labels.warning }}',
-    description: template`
-      The server has had the warning "{{ $labels.warning }}" for ${delay}. lxc (or incus)
-      warning list shows them. Acknowledge them there when you know the cause.
-    `,
     dashboard: ['rackwatch-maintenance', 'Server warnings'],
   },
 });

@@ -6,13 +6,12 @@ import { currentNodeFacts, hasNodeExporter } from '../../model/members/hosts.ts'
 import { thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { withSeveralServers } from '../framework/applies.ts';
-import type { CheckInput } from '../framework/check.ts';
+import type { CheckContext, CheckInput } from '../framework/check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../framework/definition.ts';
 import { enumerate, type Fault } from '../framework/finding.ts';
 import { amountLimit, ratioLimit } from '../framework/limit.ts';
+import { groupSeries, type Measured, measuredCheck } from '../framework/measured.ts';
 import { unreadIf } from '../framework/missing-input.ts';
-import { heldAs, lxdOrIncus } from '../framework/recordings.ts';
-import { cluster, delay, promql, template } from '../framework/template.ts';
 
 const maxMemoryUsed = ratioLimit(0.95, 'Used memory of a host without caches, as a ratio.');
 
@@ -29,16 +28,11 @@ const memberMemoryFull = defineFault({
     find: findFullMemory,
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'lxd',
     severity: 'warning',
     for: ['10m', 'an evacuation causes a peak'],
     thingLabels: ['member'],
-    summary: '{{ $labels.member }} has {{ $value | humanizePercentage }} of its memory in use',
-    description: template`
-      {{ $labels.member }} uses {{ $value | humanizePercentage }} of its memory, without the page cache and the cache that
-      ZFS can release. If that grows, the kernel kills processes. lxc (or incus) list --all-projects -c nm shows how much each instance uses.
-    `,
     dashboard: ['rackwatch-cluster', 'Memory by member'],
   },
 });
@@ -102,18 +96,12 @@ const memberClockOff = defineFault({
     find: findWrongClocks,
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'lxd',
     severity: 'warning',
     for: ['5m', 'a host contacts its time servers after a boot'],
     labels: mutedWithMember,
     thingLabels: ['member'],
-    summary: 'The clock of {{ $labels.member }} is wrong by {{ $value | humanizeDuration }}',
-    description: template`
-      The clock of {{ $labels.member }} differs from the median of all members by {{ $value | humanizeDuration }}. At an
-      offset of 5 s, the others treat it as offline, and its Ceph monitor leaves the quorum much earlier. chronyc
-      tracking on the member shows whether it has a time server.
-    `,
     dashboard: ['rackwatch-maintenance', 'Versions and clocks'],
   },
 });
@@ -133,40 +121,48 @@ export function findWrongClocks({ facts, limits }: CheckInput): readonly Fault[]
 
 const maxVersions = amountLimit(1, 'Maximum number of different sets of versions among the members.');
 
-const memberSoftwareInfo = heldAs('member_software_info', lxdOrIncus('cluster_member_software_info'));
+type SoftwareLabel = 'member' | 'architecture' | 'version' | 'kernel' | 'os';
 
-const memberArchitecture = heldAs(
-  'member_architecture',
-  promql`max without (failure_domain) (${lxdOrIncus('cluster_member_info')})`,
-);
+/** Only compares members with the same architecture, because others have other kernels. */
+function findDifferentVersions(series: readonly Measured<SoftwareLabel>[], { limits }: CheckContext): readonly Fault[] {
+  const members = series.filter(({ metric }) => metric === 'lxd_cluster_member_info');
+  const architectures = new Map(members.map(({ labels }) => [labels.member, labels.architecture]));
+  const software = series.filter(({ metric }) => metric === 'lxd_cluster_member_software_info');
+  const comparable = [...Map.groupBy(software, ({ labels }) => architectures.get(labels.member)).values()];
+  const count = Math.max(0, ...comparable.map((group) => groupSeries(group, 'version', 'kernel', 'os').length));
+  if (count <= limits.of(maxVersions)) return [];
+  return [
+    {
+      state: 'info',
+      thing: thingOf('program', 'versions'),
+      name: 'versions',
+      value: count,
+      text: `the members have ${count} different sets of versions`,
+      details: software.map(({ labels: { kernel, member, os, version } }) => `${member}: ${version}, ${kernel}, ${os}`),
+    },
+  ];
+}
 
 const memberVersionsDiffer = defineFault({
   name: 'MemberVersionsDiffer',
+  action: 'Upgrade and reboot the members with older versions',
+  stableText: 'the members have different versions',
   applies: withSeveralServers,
   limit: maxVersions,
+  metrics: ['lxd_cluster_member_software_info', 'lxd_cluster_member_info'],
+  check: measuredCheck({
+    part: 'members',
+    source: lxdFacts,
+    metrics: ['lxd_cluster_member_software_info', 'lxd_cluster_member_info'],
+    labels: ['member', 'architecture', 'version', 'kernel', 'os'],
+    find: findDifferentVersions,
+  }),
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'lxd',
     severity: 'info',
-    comment: [
-      'Only compares members with the same architecture, because others have other kernels. Uses one architecture',
-      'per member, because two rackwatch replicas may report different labels. Aggregated over members, to count',
-      'the different versions.',
-    ],
-    expr: promql`
-      max by (${cluster}) (count by (${cluster}, architecture) (count by (${cluster}, architecture, version, kernel, os) (
-      ${memberSoftwareInfo}
-      * on (${cluster}, member) group_left (architecture) topk by (${cluster}, member) (1, ${memberArchitecture})
-      or ignoring (architecture) ${memberSoftwareInfo}
-      ))) > ${maxVersions}
-    `,
     for: ['2d', 'an upgrade with its reboots takes less time'],
-    summary: 'The members have {{ $value }} different sets of versions',
-    description: template`
-      Members have had different versions of the server, the kernel or the operating system for ${delay}. One of them
-      was not upgraded, or not rebooted afterwards. The table of versions on the dashboard about maintenance shows
-      which.
-    `,
+    thingLabels: [],
     dashboard: ['rackwatch-maintenance', 'Versions and clocks'],
   },
 });

@@ -9,7 +9,6 @@ import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import { enumerate, type Fault, memberSuffix, ofMember } from '../framework/finding.ts';
 import { amountLimit } from '../framework/limit.ts';
 import { oneOf } from '../framework/pattern.ts';
-import { template } from '../framework/template.ts';
 
 const maxOperationHours = amountLimit(
   6,
@@ -36,16 +35,10 @@ const operationHangs = defineFault({
     find: forEachTarget(lxdFacts, findHangingOperations),
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'lxd',
     severity: 'warning',
     thingLabels: ['member', 'description'],
-    summary: 'An operation on {{ $labels.member }} has not ended: {{ $labels.description }}',
-    description: template`
-      The operation "{{ $labels.description }}" on {{ $labels.member }} has been running for
-      {{ $value | humanizeDuration }}. It blocks other operations on the same instance or volume, such as a stop or a
-      snapshot. lxc (or incus) operation list --all-projects shows it. On LXD 5.0.2, leave out --all-projects.
-    `,
     dashboard: ['rackwatch-cluster', 'Operations in progress'],
   },
 });

@@ -10,8 +10,8 @@ import { choosePattern } from '../framework/commands.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../framework/definition.ts';
 import { afterAChange } from '../framework/delay-rules.ts';
 import { dependingOn, type Fault, ofMember } from '../framework/finding.ts';
+import type { Limit, Limits } from '../framework/limit.ts';
 import { ratioLimit } from '../framework/limit.ts';
-import { delay, type Limit, type Limits, template } from '../framework/template.ts';
 
 /** The fields of a fault that identify a storage pool. Shared pools have no member. */
 export const poolFields = ({ member, name }: { readonly name: string; readonly member?: string }) => ({
@@ -60,7 +60,7 @@ const storagePoolUnavailable = defineFault({
     ),
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'lxd',
     severity: 'critical',
     for: [
@@ -69,12 +69,6 @@ const storagePoolUnavailable = defineFault({
     ],
     thingLabels: ['member', 'pool'],
     otherLabels: ['driver'],
-    summary: 'Storage pool {{ $labels.pool }}{{ with $labels.member }} on {{ . }}{{ end }} cannot be used',
-    description: template`
-      The server has not been able to read pool {{ $labels.pool }} ({{ $labels.driver }}) for ${delay}. Instances on it
-      hang at their next read, or do not start. Look for the reason in lxc (or incus) warning list, and in the log of
-      the server.
-    `,
     dashboard: ['rackwatch-cluster', 'Storage pools'],
   },
 });
@@ -101,17 +95,11 @@ const storagePoolUnmanageable = defineFault({
     ),
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'lxd',
     severity: 'warning',
     for: ['10m', 'ignores a reboot of the server that runs the storage controller'],
     labels: mutedWithMember,
-    summary: 'Storage pool {{ $labels.name }} cannot be managed',
-    description: template`
-      The server has not been able to get the size of the pool for ${delay}, usually because its management API is
-      down. Running instances do not need that API, but starts, moves and snapshots can fail. lxc (or incus) storage
-      info shows the reason.
-    `,
     dashboard: ['rackwatch-cluster', 'Faults'],
   },
 });
@@ -129,18 +117,12 @@ const storagePoolNearlyFull = defineFault({
     find: forEachTarget(lxdFacts, findFullPools(nearlyFull, 'degraded')),
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'lxd',
     severity: 'warning',
     for: ['30m', 'a backup temporarily needs space'],
     thingLabels: ['member', 'pool'],
     otherLabels: ['driver'],
-    summary: 'Storage pool {{ $labels.pool }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full',
-    description: template`
-      Pool {{ $labels.pool }} ({{ $labels.driver }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of
-      its space or inodes. When it is full, new volumes and snapshots fail, and so do writes to thin volumes. Run lxc
-      (or incus) storage info {{ $labels.pool }} on that server.
-    `,
     dashboard: ['rackwatch-cluster', 'Storage pools over time'],
   },
 });
@@ -208,18 +190,12 @@ const storagePoolFull = defineFault({
     find: forEachTarget(lxdFacts, findFullPools(full, 'broken')),
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'lxd',
     severity: 'critical',
     for: ['2m', 'short, because the remaining space can run out within minutes'],
     thingLabels: ['member', 'pool'],
     otherLabels: ['driver'],
-    summary: 'Storage pool {{ $labels.pool }} on {{ $labels.member }} is full ({{ $value | humanizePercentage }})',
-    description: template`
-      Pool {{ $labels.pool }} ({{ $labels.driver }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of
-      its space or inodes. Its instances hang, or will at their next write. Delete snapshots or enlarge the pool now,
-      and check lxc (or incus) storage info {{ $labels.pool }} on that server.
-    `,
     dashboard: ['rackwatch-cluster', 'Storage pools over time'],
   },
 });

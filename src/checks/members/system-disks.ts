@@ -5,7 +5,6 @@ import {
   blockedDatabaseDisks,
   filesystemThing,
   isSystemDisk,
-  SYSTEM_MOUNTPOINTS,
   sharesSpace,
   wasWritable,
 } from '../../model/members/hosts.ts';
@@ -14,8 +13,6 @@ import type { CheckInput, Find } from '../framework/check.ts';
 import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import type { Fault } from '../framework/finding.ts';
 import { ratioLimit } from '../framework/limit.ts';
-import { heldPerInstance } from '../framework/recordings.ts';
-import { promql, template } from '../framework/template.ts';
 
 /** Completes a sentence about a system disk that is or was writable. Undefined without a fault. */
 type Describe = (disk: FilesystemFacts, input: CheckInput) => string | undefined;
@@ -60,16 +57,6 @@ function createFault({ facts }: CheckInput, member: string, mountpoint: string, 
 
 const maxDiskUsed = ratioLimit(0.9, 'Used space or inodes of a file system of a host, as a ratio.');
 
-const hostDiskUsed = heldPerInstance(
-  'host:node_filesystem_used:ratio',
-  promql`max without (replica, job) (1 - node_filesystem_avail_bytes{mountpoint=~"${SYSTEM_MOUNTPOINTS}", fstype!="tmpfs"} / (node_filesystem_size_bytes > 0) unless node_filesystem_readonly == 1)`,
-);
-
-/** One series for each device, with the mount point that the check reports. */
-const distinctDisksUsed = promql`
-  ${hostDiskUsed}{mountpoint="/"} or ignoring (mountpoint) ${hostDiskUsed}{mountpoint="/var"} or ignoring (mountpoint) ${hostDiskUsed}
-`;
-
 const hostDiskNearlyFull = defineFault({
   name: 'HostDiskNearlyFull',
   action: 'Make room on NAME',
@@ -87,22 +74,12 @@ const hostDiskNearlyFull = defineFault({
     }),
   },
   alert: {
-    file: 'hosts',
+    group: 'hosts',
     component: 'lxd',
     severity: 'warning',
-    comment: [
-      "File systems of the operating system and of Ceph's monitors. Instances have their own disks and alerts.",
-    ],
-    expr: promql`(${distinctDisksUsed}) > ${maxDiskUsed}`,
     for: ['5m', 'unpacking a package temporarily needs space'],
     thingLabels: ['member', 'mountpoint'],
     otherLabels: ['check', 'thing', 'name'],
-    summary:
-      "{{ or $labels.member $labels.instance }}'s system disk ({{ $labels.mountpoint }}) is {{ if $labels.check }}nearly{{ else }}{{ $value | humanizePercentage }}{{ end }} full",
-    description: template`
-      When this disk is full, the log, the database of LXD or Incus and upgrades stop. du -xh -d2
-      {{ $labels.mountpoint }} shows the large directories, and df -i the inodes.
-    `,
     dashboard: ['rackwatch-server', 'File systems'],
   },
 });
@@ -117,15 +94,10 @@ const hostDiskReadOnly = defineFault({
     find: forEachSystemDisk(({ isReadOnly }) => (isReadOnly ? 'has become read-only' : undefined)),
   },
   alert: {
-    file: 'hosts',
+    group: 'hosts',
     component: 'hardware',
     severity: 'critical',
     for: ['5m', 'a shutdown also remounts the disks'],
-    summary: '{{ $labels.member }} has a system disk that has become read-only',
-    description: template`
-      The kernel refuses writes to {{ $labels.name }}, as after an error of the file system or its disk. Logs and the
-      database of LXD or Incus cannot be written, and the server may not boot again. Read dmesg there before you reboot it.
-    `,
     dashboard: ['rackwatch-server', 'Faults'],
   },
 });

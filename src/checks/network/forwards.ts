@@ -10,7 +10,6 @@ import { defineFault } from '../framework/definition.ts';
 import { ifItLasts } from '../framework/delay-rules.ts';
 import type { Fault } from '../framework/finding.ts';
 import { enumerate, memberSuffix } from '../framework/finding.ts';
-import { template } from '../framework/template.ts';
 import { STATE_DELAY_SECONDS } from '../instances/addresses.ts';
 
 const forwardTargetMissing = defineFault({
@@ -26,16 +25,10 @@ const forwardTargetMissing = defineFault({
     },
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'network',
     severity: 'warning',
     for: ['7m', 'the addresses of an instance are read every five minutes'],
-    summary: 'The {{ $labels.name }} has a target that no instance has',
-    description: template`
-      Connections to this target fail. Its instance has got another address, has left the bridge, or was
-      deleted. Compare lxc (or incus) list with the forward or load balancer, correct the target, and give the instance a
-      fixed address.
-    `,
     dashboard: ['rackwatch-network', 'Faults'],
   },
 });

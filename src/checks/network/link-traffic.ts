@@ -1,49 +1,63 @@
+import { percent } from '../../engine/units.ts';
+import { linkThing } from '../../model/things-of-facts.ts';
+import { lxdFacts } from '../../sources/lxd/facts.ts';
+import type { CheckContext } from '../framework/check.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../framework/definition.ts';
+import { untilItsAlert } from '../framework/delay-rules.ts';
+import type { Fault } from '../framework/finding.ts';
 import { ratioLimit } from '../framework/limit.ts';
-import { heldAs, lxdOrIncus, recorded } from '../framework/recordings.ts';
-import { cluster, delay, promql, template } from '../framework/template.ts';
+import { groupSeries, type Measured, measuredCheck } from '../framework/measured.ts';
+import { rateOf } from '../framework/readings.ts';
 
+/** Above it, queues and latency grow, and the average hides peaks that are already too high. */
 const maxUtilization = ratioLimit(0.8, 'Traffic of a link, as a ratio of its speed.');
 
-const utilizationRatio = recorded(
-  'member_device:link_utilization:ratio5m',
-  promql`
-    max without (instance, replica, job) (
-    rate(lxd_link_receive_bytes_total[5m]) > rate(lxd_link_transmit_bytes_total[5m]) or rate(lxd_link_transmit_bytes_total[5m])
-    or rate(incus_link_receive_bytes_total[5m]) > rate(incus_link_transmit_bytes_total[5m])
-    or rate(incus_link_transmit_bytes_total[5m])
-    )
-    / max without (instance, replica, job) (last_over_time(${lxdOrIncus('link_speed_bytes_per_second')}[5m]) > 0)
-  `,
-  ['The direction with more traffic, because links are full duplex.'],
-);
+const SPEED = 'lxd_link_speed_bytes_per_second';
 
-const linkUtilization = heldAs(
-  'link_utilization',
-  promql`${utilizationRatio} and on (${cluster}, member, device) ${lxdOrIncus('link_speed_bytes_per_second')}`,
-);
+/** Links are full duplex, so the direction with more traffic counts. */
+function judgeLink(series: readonly Measured<'member' | 'device' | 'role'>[], { limits }: CheckContext): Fault | [] {
+  const speed = series.find(({ metric }) => metric === SPEED);
+  if (!speed?.value) return [];
+  const ratio = Math.max(...series.map((one) => (one === speed ? 0 : rateOf(one.readings)))) / speed.value;
+  if (ratio <= limits.of(maxUtilization)) return [];
+  const { device, member } = speed.labels;
+  return {
+    state: 'degraded',
+    thing: linkThing({ member, device }),
+    name: `${device} of ${member}`,
+    labels: speed.labels,
+    value: ratio,
+    text: `${device} of ${member} uses ${percent(ratio)} of its speed`,
+    plural: 'links are busy',
+    member,
+  };
+}
 
 const linkBusy = defineFault({
   name: 'LinkBusy',
+  action: 'Find out what fills the link(s) NAME',
+  stableText: 'the link NAME is busy',
   subject: 'saturated links',
   inputs: ['host-resources'],
   limit: maxUtilization,
+  delays: [untilItsAlert],
+  metrics: ['lxd_link_receive_bytes_total', 'lxd_link_transmit_bytes_total', SPEED],
+  check: measuredCheck({
+    part: 'network',
+    source: lxdFacts,
+    metrics: ['lxd_link_receive_bytes_total', 'lxd_link_transmit_bytes_total', SPEED],
+    labels: ['member', 'device', 'role'],
+    windowMinutes: 5,
+    find: (series, context) => groupSeries(series, 'member', 'device').flatMap((ofLink) => judgeLink(ofLink, context)),
+  }),
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'network',
     severity: 'warning',
-    comment: [
-      template`Above ${maxUtilization}, queues and latency grow, and the average hides peaks that are already too high.`,
-    ],
-    expr: promql`${linkUtilization} > ${maxUtilization}`,
     for: ['15m', 'a backup or recovery of Ceph may fill a link for some minutes'],
     labels: mutedInMaintenance,
-    summary:
-      '{{ $labels.device }} ({{ $labels.role }}) on {{ $labels.member }} uses {{ $value | humanizePercentage }} of its speed',
-    description: template`
-      The {{ $labels.role }} link {{ $labels.device }} of {{ $labels.member }} has used
-      {{ $value | humanizePercentage }} of its speed for ${delay}. The dashboard shows which project sends the traffic.
-    `,
+    thingLabels: ['member', 'device'],
+    otherLabels: ['role'],
     dashboard: ['rackwatch-network', 'Busiest links'],
   },
 });

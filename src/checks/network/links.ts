@@ -10,16 +10,9 @@ import { linkThing } from '../../model/things-of-facts.ts';
 import { type LinkFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { withSeveralServers } from '../framework/applies.ts';
 import { type Find, forEachTarget } from '../framework/check.ts';
-import {
-  defineFault,
-  type FaultDefinition,
-  findingsOfChecks,
-  mutedInMaintenance,
-  mutedWithMember,
-} from '../framework/definition.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance, mutedWithMember } from '../framework/definition.ts';
 import { afterAChange } from '../framework/delay-rules.ts';
 import type { Fault } from '../framework/finding.ts';
-import { delay, template } from '../framework/template.ts';
 import { cableAction } from './cable-action.ts';
 
 const linksByMember = oncePerView((facts) => Map.groupBy(linksAndBonds(facts), ({ member }) => member));
@@ -94,18 +87,13 @@ const linkDown = defineFault({
     find: findLinks((link) => link.up === false && !isMesh(link), describeDown),
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'network',
     severity: 'warning',
     for: ['2m', 'spanning tree and LACP take up to a minute'],
     labels: mutedWithMember,
     thingLabels: ['member', 'device'],
     otherLabels: ['role'],
-    summary: '{{ $labels.device }} ({{ $labels.role }}) on {{ $labels.member }} is down',
-    description: template`
-      The {{ $labels.role }} link {{ $labels.device }} of {{ $labels.member }} has had no carrier for ${delay}. Run ip
-      -br link there, then check the port of the switch and the cable.
-    `,
     dashboard: ['rackwatch-network', 'Links by member'],
   },
 });
@@ -150,18 +138,13 @@ const meshLinkDown = defineFault({
     find: findLinks((link) => link.up === false && isMesh(link), describeDown),
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'network',
     severity: 'warning',
     for: ['2m', 'LACP takes up to a minute'],
     labels: mutedInMaintenance,
     thingLabels: ['member', 'device'],
     otherLabels: ['role', 'absent'],
-    summary: 'Mesh link {{ $labels.device }} on {{ $labels.member }} is down',
-    description: template`
-      The mesh bond {{ $labels.device }} of {{ $labels.member }} has had no carrier for ${delay}. Traffic of Ceph and
-      OVN uses a longer path, or is interrupted. Run ip -br link on both members, then check the cables.
-    `,
     dashboard: ['rackwatch-network', 'Links by member'],
   },
 });
@@ -186,19 +169,13 @@ const bondLegLost = defineFault({
     find: findLinks((link) => countFailedLegs(link) > 0 && !isMesh(link), describeFailedLegs),
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'network',
     severity: 'warning',
     for: ['2m', 'LACP takes up to a minute'],
     labels: mutedWithMember,
     thingLabels: ['member', 'device'],
     otherLabels: ['role'],
-    reports: findingsOfChecks('LinkDown'),
-    summary: '{{ $labels.device }} on {{ $labels.member }} has lost {{ $value }} of its legs',
-    description: template`
-      The bond {{ $labels.device }} ({{ $labels.role }}) of {{ $labels.member }} lacks {{ $value }} of its legs, and may
-      have no redundancy left. cat /proc/net/bonding/{{ $labels.device }} shows the port. Then check its cable.
-    `,
     dashboard: ['rackwatch-network', 'Links by member'],
   },
 });
@@ -215,19 +192,13 @@ const meshBondLegLost = defineFault({
     find: findLinks((link) => countFailedLegs(link) > 0 && isMesh(link), describeFailedLegs),
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'network',
     severity: 'warning',
     for: ['2m', 'LACP takes up to a minute'],
     labels: mutedInMaintenance,
     thingLabels: ['member', 'device'],
     otherLabels: ['role', 'absent'],
-    reports: findingsOfChecks('MeshLinkDown'),
-    summary: 'Mesh bond {{ $labels.device }} on {{ $labels.member }} has lost {{ $value }} of its legs',
-    description: template`
-      The mesh bond {{ $labels.device }} of {{ $labels.member }} lacks {{ $value }} of its legs, which reduces Ceph's
-      bandwidth. cat /proc/net/bonding/{{ $labels.device }} shows the port. Then check its cable.
-    `,
     dashboard: ['rackwatch-network', 'Links by member'],
   },
 });

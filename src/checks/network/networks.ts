@@ -6,19 +6,10 @@ import { thingOf } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { allOf, type CheckInput, forEachTarget } from '../framework/check.ts';
-import {
-  defineFault,
-  type FaultDefinition,
-  inProject,
-  mutedInMaintenance,
-  networkName,
-  projectOption,
-  projectSuffix,
-} from '../framework/definition.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance } from '../framework/definition.ts';
 import { afterAChange } from '../framework/delay-rules.ts';
 import { type Fault, ofMember } from '../framework/finding.ts';
 import { ratioLimit } from '../framework/limit.ts';
-import { delay, template } from '../framework/template.ts';
 
 /** The server only reports why a network failed to start in a warning. */
 function describeFailure(
@@ -71,18 +62,12 @@ const networkUnavailable = defineFault({
     ),
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'network',
     severity: 'warning',
     for: ['10m', 'the server tries again every minute, and OVN may need to elect a leader first'],
     labels: mutedInMaintenance,
     thingLabels: ['project', 'network', 'member'],
-    summary: template`Network {{ $labels.network }}${projectSuffix} is not started{{ with $labels.member }} on {{ . }}{{ end }}`,
-    description: template`
-      The server has not been able to start network {{ $labels.network }}${inProject} for ${delay}, or its creation is
-      incomplete. Its instances start without a network, or not at all. Look for the reason in lxc (or incus) warning
-      list, and in the log of the server.
-    `,
     dashboard: ['rackwatch-network', 'Path to the internet'],
   },
 });
@@ -104,17 +89,11 @@ const networkAddressesFew = defineFault({
     find: findNearlyExhaustedPools,
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'network',
     severity: 'warning',
     for: ['15m', 'CI jobs temporarily create many instances'],
     thingLabels: ['project', 'network', 'member'],
-    summary: template`${networkName}{{ with $labels.member }} on {{ . }}{{ end }} has {{ $value | humanizePercentage }} of its addresses left`,
-    description: template`
-      {{ $value | humanizePercentage }} of the IPv4 addresses of network ${networkName} are free. When none is left, new
-      instances start without an address and without an error. Check for reserved ranges and for leases of deleted
-      instances, then extend the range or the subnet.
-    `,
     dashboard: ['rackwatch-network', 'Networks'],
   },
 });
@@ -162,18 +141,12 @@ const networkPeerDown = defineFault({
     ),
   },
   alert: {
-    file: 'lxd',
+    group: 'lxd',
     component: 'network',
     severity: 'warning',
     for: ['1h', 'both peers are created manually, possibly by different people'],
     thingLabels: ['project', 'network', 'peer'],
     otherLabels: ['target', 'state'],
-    summary: template`Peer {{ $labels.peer }} of network {{ $labels.network }}${projectSuffix} is not connected`,
-    description: template`
-      The peer {{ $labels.peer }} of network {{ $labels.network }}${inProject} has been
-      {{ $labels.state }} for ${delay}. The other network lacks the corresponding peer, so instances of the two networks
-      cannot reach each other. Run lxc (or incus) network peer list {{ $labels.network }}${projectOption}.
-    `,
     dashboard: ['rackwatch-network', 'Path to the internet'],
   },
 });

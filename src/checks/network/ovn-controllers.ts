@@ -8,13 +8,13 @@ import { ovnFacts, type VswitchFacts } from '../../sources/ovn/facts.ts';
 import { forEachTarget } from '../framework/check.ts';
 import { ifTwoSidesRepeat, type Side } from '../framework/conflicts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../framework/definition.ts';
-import { ifItRepeats } from '../framework/delay-rules.ts';
+import { ifItRepeats, untilItsAlert } from '../framework/delay-rules.ts';
 import type { Finding } from '../framework/finding.ts';
 import { enumerate, type Fault, ofMember } from '../framework/finding.ts';
-import { amountLimit, inWords } from '../framework/limit.ts';
+import { amountLimit } from '../framework/limit.ts';
+import { measuredCheck } from '../framework/measured.ts';
 import { untilWatched } from '../framework/missing-input.ts';
-import { heldAs } from '../framework/recordings.ts';
-import { delay, promql, template } from '../framework/template.ts';
+import { rateOf } from '../framework/readings.ts';
 import { noVswitch } from './datapath.ts';
 import { listServersWithoutQuorum } from './ovn-databases.ts';
 import { describeBlockedRegistration } from './ovn-registration.ts';
@@ -52,7 +52,7 @@ const ovnChassisBehind = defineFault({
     ),
   },
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'warning',
     checkDelayMs: 1000 * MAX_CONFIRMATION_DELAY_SECONDS,
@@ -60,13 +60,6 @@ const ovnChassisBehind = defineFault({
     labels: mutedWithMember,
     thingLabels: ['member'],
     otherLabels: ['chassis'],
-    summary:
-      'ovn-controller on {{ $labels.member }} {{ if $labels.chassis }}is {{ $value }} changes behind{{ else }}does not bind new ports{{ end }}',
-    description: template`
-      The ovn-controller on {{ $labels.member }} has not confirmed the newest configuration for ${delay}. Running
-      instances there are not affected, but new or moved ones have no network. Check that ovn-controller runs there, and
-      read its log.
-    `,
     dashboard: ['rackwatch-network', 'Pending changes'],
   },
 });
@@ -97,16 +90,11 @@ const ovnChassisStale = defineFault({
     ),
   },
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'info',
     for: ['60m', 'the replacement of a host'],
     labels: mutedWithMember,
-    summary: 'The chassis {{ $labels.name }} is a leftover',
-    description: template`
-      Its host has registered another chassis. Other members keep a tunnel to the old one, and OVN may choose it for a
-      gateway. ovn-sbctl chassis-del removes it.
-    `,
     dashboard: ['rackwatch-network', 'Faults'],
   },
 });
@@ -137,16 +125,11 @@ const ovnSystemIdShared = defineFault({
         }),
   },
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'warning',
     for: ['2m', 'a host that is replaced by its clone'],
     labels: mutedWithMember,
-    summary: '{{ $labels.name }} have the same system-id in Open vSwitch',
-    description: template`
-      They overwrite the same chassis in the southbound database many times a second. Instances and gateways on them
-      lose their network, and ovn-controller uses a whole CPU. Give one of them a new system-id.
-    `,
     dashboard: ['rackwatch-network', 'Faults'],
   },
 });
@@ -214,47 +197,47 @@ const ovnControllerCutOff = defineFault({
     }),
   },
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'warning',
     for: ['5m', 'an upgrade or a restart of the database'],
     labels: mutedWithMember,
-    summary: 'ovn-controller on {{ $labels.member }} does not receive changes',
-    description: template`
-      It has no connection to the southbound database, hangs, is not running, or waits for the version of ovn-northd.
-      Traffic on {{ $labels.member }} continues while its chassis exists. Instances that start or move there have no
-      network, and gateways do not move to it. The log of ovn-controller on {{ $labels.member }} has the reason.
-    `,
     dashboard: ['rackwatch-network', 'Faults'],
   },
 });
 
 const maxComputations = amountLimit(1, 'Maximum number of full flow computations of ovn-controller per second.');
 
-const controllerFlowComputationsRate5m = heldAs(
-  'ovn_controller_flow_computations_rate5m',
-  'rate(ovn_controller_flow_computations_total[5m]) and ovn_controller_flow_computations_total',
-);
-
 const ovnControllerRecomputing = defineFault({
   name: 'OvnControllerRecomputing',
+  action: 'Compare the system-ids of all members with that of NAME',
   limit: maxComputations,
+  delays: [untilItsAlert],
+  metrics: ['ovn_controller_flow_computations_total'],
+  // Normally, ovn-controller computes flows incrementally. A full computation takes seconds in a large network.
+  check: measuredCheck({
+    part: 'network',
+    source: ovnFacts,
+    metrics: ['ovn_controller_flow_computations_total'],
+    labels: ['member', 'kind'],
+    windowMinutes: 5,
+    isNeeded: ([, kind]) => kind === 'full',
+    find: (series, { findings, limits }) =>
+      series
+        .filter(({ readings }) => rateOf(readings) > limits.of(maxComputations))
+        .map(({ labels: { member }, readings }) => ({
+          ...describeBehind(member, 'repeatedly computes all flows'),
+          labels: { member },
+          value: rateOf(readings),
+          possibleCauses: findings.filter(({ check }) => check === 'OvnSystemIdShared').map(({ thing }) => thing),
+        })),
+  }),
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'warning',
-    comment: [
-      'Normally, ovn-controller computes flows incrementally. A full computation takes seconds of CPU time in a',
-      'large network.',
-    ],
-    expr: promql`max without (kind) (${controllerFlowComputationsRate5m}{kind="full"}) > ${maxComputations}`,
     for: ['10m', 'many starting instances cause some full computations'],
-    summary: 'ovn-controller on {{ $labels.member }} repeatedly computes all flows',
-    description: template`
-      ovn-controller on {{ $labels.member }} has computed all flows more than ${inWords(maxComputations, 'time')} a second for ${delay}. Changes of
-      networks are late there. Two hosts may have the same system-id: compare ovs-vsctl get Open_vSwitch .
-      external_ids:system-id on all members.
-    `,
+    thingLabels: ['member'],
     dashboard: ['rackwatch-network', 'Restarts, recomputations and flaps'],
   },
 });

@@ -13,7 +13,6 @@ import {
 } from '../framework/definition.ts';
 import { ifItRepeats } from '../framework/delay-rules.ts';
 import { type Fault, ofMember } from '../framework/finding.ts';
-import { delay, template } from '../framework/template.ts';
 
 /** If no server answers, the only finding is OvnSilent. It then stands for each of them. */
 export const silentServers: SelectFindings = (findings, { facts }) => {
@@ -41,21 +40,14 @@ const ovnDatabaseServerDown = defineFault({
     ),
   },
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'warning',
     for: ['5m', 'a server reads its log for some seconds after a restart'],
     labels: mutedInMaintenance,
     thingLabels: ['db', 'server'],
     otherLabels: ['absent'],
-    reports: silentServers,
     isAboutReach: true,
-    summary: "OVN's {{ $labels.db }} server {{ $labels.server }} does not answer",
-    description: template`
-      The server {{ $labels.server }} of OVN's {{ $labels.db }} database has not responded for ${delay}. The others
-      continue, but with three servers the next failure stops the database. Check that the ovsdb-server of this database
-      runs there.
-    `,
     dashboard: ['rackwatch-network', 'Database servers'],
   },
 });
@@ -119,18 +111,13 @@ const ovnDatabaseServerCutOff = defineFault({
     ),
   },
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'warning',
     for: ['5m', 'a server that joins again first needs to catch up'],
     labels: mutedInMaintenance,
     thingLabels: ['db', 'server'],
     otherLabels: ['absent'],
-    summary: "OVN's {{ $labels.db }} server {{ $labels.server }} is disconnected from the others",
-    description: template`
-      {{ $labels.server }} returns old data, because it has not been connected to a majority of OVN's {{ $labels.db }}
-      servers for ${delay}. ovs-appctl cluster/status there names the missing server.
-    `,
     dashboard: ['rackwatch-network', 'Database servers'],
   },
 });
@@ -144,17 +131,11 @@ const ovnDatabaseMemberDead = defineFault({
     find: forEachTarget(ovnFacts, findDeadMembers),
   },
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'warning',
     for: ['5m', 'a server that restarts'],
     labels: mutedWithMember,
-    summary: 'A dead server counts in the majority of an OVN database: {{ $labels.name }}',
-    description: template`
-      The RAFT cluster lists this server, but has no contact with it. The database tolerates fewer failures than the
-      number of its running servers suggests, so a reboot can end the quorum. Start the server, or remove it with
-      ovs-appctl cluster/kick.
-    `,
     dashboard: ['rackwatch-network', 'Faults'],
   },
 });

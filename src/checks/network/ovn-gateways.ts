@@ -1,23 +1,17 @@
 import type { FactsView } from '../../engine/insight.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
+import { currentList } from '../../model/known-list.ts';
 import { networkTitle } from '../../model/network/index-of-networks.ts';
 import { uplinkOf } from '../../model/network/uplinks.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { networkOfExternalPort, type OvnFacts, ovnFacts } from '../../sources/ovn/facts.ts';
 import { withSeveralServers } from '../framework/applies.ts';
-import { forEachTarget } from '../framework/check.ts';
-import {
-  defineFault,
-  type FaultDefinition,
-  mutedInMaintenance,
-  mutedWithMember,
-  networkName,
-} from '../framework/definition.ts';
+import { type CheckContext, forEachTarget } from '../framework/check.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance, mutedWithMember } from '../framework/definition.ts';
 import { afterAChange } from '../framework/delay-rules.ts';
-import { affectedNetwork, enumerate, type Fault } from '../framework/finding.ts';
-import { amountLimit, inWords } from '../framework/limit.ts';
-import { held, heldAs } from '../framework/recordings.ts';
-import { cluster, delay, promql, template } from '../framework/template.ts';
+import { affectedNetwork, enumerate, type Fault, isAbsence } from '../framework/finding.ts';
+import { flappingCheck } from '../framework/flapping.ts';
+import { amountLimit } from '../framework/limit.ts';
 
 /** Includes the routers that have lost their gateway chassis or their external port, which removes the gateway's row. */
 function listUnbound(
@@ -51,70 +45,81 @@ const ovnGatewayUnbound = defineFault({
     ),
   },
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'critical',
     for: ['2m', 'a failover takes seconds with BFD, or up to a minute without'],
     thingLabels: ['network'],
-    summary: template`Network ${networkName} has no gateway`,
-    description: template`
-      The gateway of ${networkName} has had no chassis for ${delay}. Its instances have no external connection in either
-      direction. Run ovn-sbctl show, then check that ovn-controller runs on the members that can have the gateway.
-    `,
     dashboard: ['rackwatch-network', 'Networks'],
   },
 });
 
-const absentGateway = heldAs(
-  'ovn_absent_gateway',
-  promql`topk by (${cluster}, network) (1, rackwatch_absence_info or on (${cluster}, network) last_over_time(rackwatch_absence_info[1h]))`,
-);
+/** A gateway that has left an absent server is where it should be. */
+function findDisplacedGateways({ facts, findings }: CheckContext): readonly Fault[] {
+  const away = new Set(findings.filter(isAbsence).map(({ name }) => name));
+  return currentList(facts, ovnFacts, 'gateways').flatMap(({ active, candidates, network }): Fault | [] => {
+    const best = candidates.filter(({ priority }) => priority === candidates[0]?.priority);
+    if (!active || best.length === 0 || best.some(({ chassis }) => chassis === active.chassis)) return [];
+    if (best.every(({ member = '' }) => away.has(member))) return [];
+    const name = networkTitle(facts, network);
+    return {
+      state: 'info',
+      thing: thingOf('gateway', network),
+      name,
+      labels: { network },
+      text: `the gateway of ${name} is not on its preferred chassis`,
+      plural: 'gateways are not on their preferred chassis',
+    };
+  });
+}
 
 const ovnGatewayNotPreferred = defineFault({
   name: 'OvnGatewayNotPreferred',
+  action: 'Check the preferred chassis of the network(s) NAME',
   applies: withSeveralServers,
+  metrics: ['ovn_gateway_on_preferred_chassis'],
+  check: { part: 'network', find: findDisplacedGateways },
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'info',
-    expr: promql`
-      (${held('ovn_gateway_on_preferred_chassis')} == 0) * on (${cluster}, network) group_left (absent) ${absentGateway}
-      or ignoring (absent) ${held('ovn_gateway_on_preferred_chassis')} == 0
-    `,
     for: ['1h', 'after a reboot, gateways return within seconds'],
     labels: mutedInMaintenance,
-    summary: template`The gateway of ${networkName} is not on its preferred chassis`,
-    description: template`
-      The gateway of ${networkName} has been on a chassis with a lower priority for ${delay}. The gateway works, but its
-      preferred chassis does not. Compare ovn-sbctl show with ovn-nbctl list ha_chassis.
-    `,
+    thingLabels: ['network'],
+    otherLabels: ['absent'],
     dashboard: ['rackwatch-network', 'Networks'],
   },
 });
 
+/** A reboot moves a gateway twice: to another chassis and back. */
 const maxMoves = amountLimit(6, 'Maximum number of moves of a gateway within half an hour.');
-
-const gatewayMovesIncrease30m = heldAs(
-  'ovn_gateway_moves_increase30m',
-  'increase(ovn_gateway_moves_total[30m]) and ovn_gateway_moves_total',
-);
 
 const ovnGatewayMoving = defineFault({
   name: 'OvnGatewayMoving',
+  action: 'Check the tunnels and the system-ids of the hosts of NAME',
+  stableText: 'the gateway of NAME moves repeatedly',
   applies: withSeveralServers,
   limit: maxMoves,
+  metrics: ['ovn_gateway_moves_total'],
+  check: flappingCheck({
+    part: 'network',
+    metric: 'ovn_gateway_moves_total',
+    labels: ['network'],
+    counts: 'increase',
+    windowMinutes: 30,
+    isTooOften: (count, limits) => count > limits.of(maxMoves),
+    describe({ network }, facts) {
+      const name = facts ? networkTitle(facts, network) : network;
+      const text = `the gateway of ${name} has moved`;
+      return { thing: thingOf('gateway', network), name, text, plural: 'gateways move repeatedly' };
+    },
+  }),
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'warning',
-    comment: ['A reboot moves a gateway twice: to another chassis and back.'],
-    expr: promql`${gatewayMovesIncrease30m} > ${maxMoves}`,
     for: ['1m', 'the range of the query already delays the alert'],
-    summary: template`The gateway of ${networkName} moves repeatedly`,
-    description: template`
-      The gateway of ${networkName} has moved to another chassis more than ${inWords(maxMoves, 'time')} within half an hour. Each time,
-      external connections are interrupted. Possible causes are two hosts with the same system-id, or flapping tunnels.
-    `,
+    thingLabels: ['network'],
     dashboard: ['rackwatch-network', 'Gateway moves'],
   },
 });
@@ -143,16 +148,11 @@ const ovnNextHopDown = defineFault({
     ),
   },
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'warning',
     for: ['5m', 'a router that restarts'],
     labels: mutedWithMember,
-    summary: 'A logical router cannot reach its next hop: {{ $labels.name }}',
-    description: template`
-      BFD between the router port and the next hop is down, and OVN does not use the routes over it. Without another
-      next hop, the network has no external access. Check the next hop and its BFD session.
-    `,
     dashboard: ['rackwatch-network', 'Faults'],
   },
 });
@@ -169,16 +169,11 @@ const ovnUplinkDown = defineFault({
     ),
   },
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'critical',
     for: ['2m', 'a switch that restarts a port'],
     labels: mutedWithMember,
-    summary: '{{ $labels.name }} has no external access through {{ $labels.member }}',
-    description: template`
-      Its gateway is on {{ $labels.member }}, and no port of the uplink bridge there has a link. OVN does not detect
-      this, and does not move the gateway. Connect the cable, or evacuate {{ $labels.member }}.
-    `,
     dashboard: ['rackwatch-network', 'Faults'],
   },
 });

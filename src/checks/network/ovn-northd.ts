@@ -9,7 +9,6 @@ import type { Fault } from '../framework/finding.ts';
 import { flappingCheck } from '../framework/flapping.ts';
 import { amountLimit } from '../framework/limit.ts';
 import { untilWatched } from '../framework/missing-input.ts';
-import { delay, template } from '../framework/template.ts';
 import { listServersWithoutQuorum } from './ovn-databases.ts';
 
 /** In a busy network, ovn-northd is always behind. It is only stuck if it stays at the same configuration. */
@@ -37,17 +36,12 @@ const ovnNorthdStuck = defineFault({
     find: forEachTarget(ovnFacts, findStuckNorthd),
   },
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'critical',
     checkDelayMs: MAX_CHANGE_DELAY_MS,
     for: ['5m', 'northd takes seconds, even for a large change'],
     thingLabels: [],
-    summary: 'ovn-northd does not process changes',
-    description: template`
-      ovn-northd has been behind the northbound database for ${delay}. New instances have no
-      network, and moved ones lose theirs. Check that ovn-northd runs on each member; one of them must be active.
-    `,
     dashboard: ['rackwatch-network', 'Pending changes'],
   },
 });
@@ -100,17 +94,11 @@ const ovnNorthdCutOff = defineFault({
     ),
   },
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'warning',
     for: ['5m', 'an upgrade or a restart of the databases'],
     labels: mutedWithMember,
-    summary: 'ovn-northd on the host of rackwatch cannot process changes',
-    description: template`
-      It has no connection to at least one database, is paused, hangs, or is not running. It cannot take over if the
-      active ovn-northd fails, and if it is the active one, no change of a network has an effect. ovn-appctl -t
-      ovn-northd status shows whether it is paused.
-    `,
     dashboard: ['rackwatch-network', 'Faults'],
   },
 });
@@ -134,17 +122,11 @@ const ovnNorthdCrashing = defineFault({
     describe: () => ({ thing: thingOf('northd', 'local'), name: 'ovn-northd', text: 'ovn-northd has restarted' }),
   }),
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'warning',
     for: ['1m', 'the count already delays the alert'],
     thingLabels: [],
-    summary: 'ovn-northd restarts repeatedly',
-    description: template`
-      The ovn-northd on the host of rackwatch has started {{ $value }} times within 15 minutes. Network changes are
-      applied late, so instances may wait for their network. Its log shows the reason. Possible
-      causes are too little memory, or an invalid entry in a database, which stops all ovn-northd processes.
-    `,
     dashboard: ['rackwatch-network', 'Restarts, recomputations and flaps'],
   },
 });

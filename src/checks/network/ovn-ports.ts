@@ -9,10 +9,9 @@ import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { type OvnFacts, ovnFacts, type PortFacts } from '../../sources/ovn/facts.ts';
 import { type CheckInput, forEachTarget } from '../framework/check.ts';
 import { ifTwoSidesRepeat } from '../framework/conflicts.ts';
-import { defineFault, type FaultDefinition, mutedWithMember, projectSuffix } from '../framework/definition.ts';
+import { defineFault, type FaultDefinition, mutedWithMember } from '../framework/definition.ts';
 import { afterAChange, ifItLasts } from '../framework/delay-rules.ts';
 import type { Fault } from '../framework/finding.ts';
-import { delay, template } from '../framework/template.ts';
 import { dependenciesOf } from '../services/programs.ts';
 
 const ovnPortMisplaced = defineFault({
@@ -39,18 +38,12 @@ const ovnPortMisplaced = defineFault({
     ),
   },
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'warning',
     for: ['5m', 'a live migration temporarily binds the port on both members'],
     thingLabels: ['project', 'name', 'device'],
     otherLabels: ['network', 'member'],
-    summary: template`The port of {{ $labels.name }}${projectSuffix} is bound on the wrong member`,
-    description: template`
-      OVN has bound {{ $labels.device }} of {{ $labels.name }} on {{ $labels.member }}, but the instance runs on another
-      member, so it gets no traffic. Search for a leftover interface on {{ $labels.member }} with ovs-vsctl find
-      interface external_ids:iface-id!="".
-    `,
     dashboard: ['rackwatch-instance', 'Ports'],
   },
 });
@@ -133,18 +126,13 @@ const ovnPortDown = defineFault({
     }),
   },
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'warning',
     for: ['5m', 'a port is up within seconds after an instance has started or moved'],
     labels: mutedWithMember,
     thingLabels: ['project', 'name', 'device'],
     otherLabels: ['network', 'member'],
-    summary: template`{{ $labels.name }}${projectSuffix} has no network on {{ $labels.device }}`,
-    description: template`
-      {{ $labels.name }} runs, but its port {{ $labels.device }} on network {{ $labels.network }} has been down for
-      ${delay}. On {{ $labels.member }}, check that ovn-controller runs, and run ovs-vsctl show.
-    `,
     dashboard: ['rackwatch-instance', 'Ports'],
   },
 });
@@ -185,16 +173,11 @@ const ovnPortMissing = defineFault({
   delays: [ifItLasts(120)],
   check: { part: 'network', find: forEachTarget(ovnFacts, findMissingPorts) },
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'warning',
     for: ['5m', 'a port exists within seconds after an instance has started'],
     labels: mutedWithMember,
-    summary: 'OVN has no port for {{ $labels.name }}',
-    description: template`
-      The instance runs, but the southbound database has no port for this interface, so it gets no traffic. If ovn-nbctl
-      show lists the port, check ovn-northd. Otherwise restart the instance, which creates the port again.
-    `,
     dashboard: ['rackwatch-network', 'Faults'],
   },
 });

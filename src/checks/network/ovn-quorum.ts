@@ -5,7 +5,6 @@ import { forEachTarget } from '../framework/check.ts';
 import { bothFrom, ifTwoSidesRepeat } from '../framework/conflicts.ts';
 import { defineFault, type FaultDefinition, type SelectFindings } from '../framework/definition.ts';
 import { enumerate, type Labels } from '../framework/finding.ts';
-import { delay, template } from '../framework/template.ts';
 import { belowMinimum } from '../redundancy/missing-units.ts';
 import { listServersWithoutQuorum, silentServers } from './ovn-databases.ts';
 
@@ -28,18 +27,13 @@ const ovnDatabaseNoQuorum = defineFault({
   judgedAs: 'RedundancyBelowMinimum',
   metrics: ['ovn_db_servers'],
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'critical',
     for: ['1m', 'an election takes one to two election timers, which are seconds'],
     thingLabels: ['db'],
     isAboutReach: true,
     firesFor: (findings, input) => [...lostQuorums(findings, input), ...silentServers(findings, input)],
-    summary: "OVN's {{ $labels.db }} database has no quorum",
-    description: template`
-      No server of OVN's {{ $labels.db }} database is connected to a majority. Existing traffic continues, but no change
-      has an effect, including new instances and failovers. Run ovs-appctl cluster/status on each member.
-    `,
     dashboard: ['rackwatch-network', 'Database servers'],
   },
 });
@@ -49,18 +43,13 @@ const ovnDatabaseNoLeader = defineFault({
   judgedAs: 'RedundancyBelowMinimum',
   metrics: ['ovn_db_leader'],
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'critical',
     for: ['1m', 'an election takes one to two election timers, which are seconds'],
     thingLabels: ['db'],
     isAboutReach: true,
     firesFor: lostQuorums,
-    summary: "OVN's {{ $labels.db }} database has no leader",
-    description: template`
-      OVN's {{ $labels.db }} database has had no leader for ${delay}, so nothing can be written. ovs-appctl
-      cluster/status on each member shows which servers are missing.
-    `,
     dashboard: ['rackwatch-network', 'Leader'],
   },
 });
@@ -100,17 +89,11 @@ const ovnDatabaseSplit = defineFault({
     ),
   },
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'critical',
     for: ['5m', 'a server that is being recreated temporarily has its own cluster'],
     thingLabels: ['db'],
-    summary: "The servers of OVN's {{ $labels.db }} database belong to {{ $value }} clusters",
-    description: template`
-      The servers of the {{ $labels.db }} database have {{ $value }} different cluster ids, because one was created as a
-      new cluster instead of joining. Chassis get different configurations. Compare ovs-appctl cluster/status on all
-      members before you change anything.
-    `,
     dashboard: ['rackwatch-network', 'Database servers'],
   },
 });

@@ -6,12 +6,11 @@ import { linkThing } from '../../model/things-of-facts.ts';
 import { ovnFacts, type TunnelFacts } from '../../sources/ovn/facts.ts';
 import { withSeveralServers } from '../framework/applies.ts';
 import { type CheckInput, type Find, forEachTarget } from '../framework/check.ts';
-import { defineFault, type FaultDefinition, findingsOfChecks } from '../framework/definition.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import { afterAChange } from '../framework/delay-rules.ts';
 import { actionWithHint, enumerate, type Fault } from '../framework/finding.ts';
 import { flappingCheck } from '../framework/flapping.ts';
 import { amountLimit } from '../framework/limit.ts';
-import { delay, template } from '../framework/template.ts';
 
 const meshLinksBetween = (facts: CheckInput['facts'], member: string, peer: string): readonly string[] =>
   meshLinks(facts).flatMap((link) => (link.member === member && link.peerMember === peer ? [linkThing(link).id] : []));
@@ -110,19 +109,13 @@ const ovnTunnelDown = defineFault({
     find: findFailedTunnels,
   },
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'warning',
     for: ['2m', 'BFD takes seconds, and the failure of a member is detected by then'],
-    labels: { absent: '{{ $labels.peer }}', maintenance: 'expected' },
+    labels: { absent: 'peer', maintenance: 'expected' },
     thingLabels: ['member', 'peer'],
     otherLabels: ['interface'],
-    summary: 'The tunnel from {{ $labels.member }} to {{ $labels.peer }} is down',
-    description: template`
-      Open vSwitch on {{ $labels.member }} has not reached {{ $labels.peer }} through the tunnel for ${delay}. Instances
-      on these members cannot reach each other, and gateways may move. Test ping between the tunnel addresses, with
-      small and with full-sized packets.
-    `,
     dashboard: ['rackwatch-network', 'Tunnels'],
   },
 });
@@ -155,19 +148,12 @@ const ovnTunnelFlapping = defineFault({
     }),
   }),
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'warning',
     for: ['1m', 'the count already delays the alert'],
     thingLabels: ['member', 'peer'],
     otherLabels: ['interface'],
-    reports: findingsOfChecks('OvnTunnelDown'),
-    summary: 'The tunnel from {{ $labels.member }} to {{ $labels.peer }} flaps',
-    description: template`
-      BFD on the tunnel from {{ $labels.member }} to {{ $labels.peer }} has changed its state {{ $value }} times within
-      half an hour. Each time, gateways move and connections are interrupted. Check for packet loss between the two
-      members.
-    `,
     dashboard: ['rackwatch-network', 'Restarts, recomputations and flaps'],
   },
 });

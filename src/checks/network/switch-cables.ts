@@ -2,12 +2,13 @@ import { type Cable, findCables } from '../../model/network/cables.ts';
 import { thingId } from '../../model/things.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { switchFacts } from '../../sources/switch/facts.ts';
+import type { CheckContext } from '../framework/check.ts';
 import { ifTwoSidesRepeat, type Side } from '../framework/conflicts.ts';
+import { type Count, type Counter, countsOf, idOfCount } from '../framework/counts.ts';
 import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import type { Fault } from '../framework/finding.ts';
 import { type Finding, labelSetsOf } from '../framework/finding.ts';
-import { held } from '../framework/recordings.ts';
-import { cluster, promql, template } from '../framework/template.ts';
+import { isCurrent } from '../framework/measured.ts';
 import { identifyPort } from './switch-ports.ts';
 
 /** When a server dies or boots, one end of its cable is read before the other. */
@@ -30,22 +31,12 @@ const switchCableWrong = defineFault({
     find: ({ facts }) => findCables(facts).flatMap(findCableFault),
   },
   alert: {
-    file: 'switch',
+    group: 'switch',
     component: 'switch',
     severity: 'warning',
     for: ['5m', 'someone may be moving cables'],
     thingLabels: ['switch', 'ifName'],
     otherLabels: ['member', 'device', 'fault'],
-    summary: '{{ $labels.ifName }} of {{ $labels.switch }} and {{ $labels.member }} disagree about their cable',
-    description: template`
-      {{ if eq $labels.fault "wrong_port" }}The port leads to {{ $labels.device }} of {{ $labels.member }}, and its
-      description names another destination. Correct the cable or the description.
-      {{- else if eq $labels.fault "wrong_bundle" }}The legs of one bond of {{ $labels.member }} are in several bundles of
-      the switch, or in a bundle with other ports. Only one bundle carries traffic. Compare show etherchannel summary
-      with the cables.
-      {{- else }}Only one end has a link, and frames that it sends are lost. Check
-      {{ $labels.device }} of {{ $labels.member }}, then replace the cable.{{ end }}
-    `,
     dashboard: ['rackwatch-switch', 'Cables to members'],
   },
 });
@@ -65,26 +56,43 @@ function findCableFault({ device, faults, ifAlias, ifName, isUpAtMember, member,
   return text ? [{ state: 'degraded', ...identifyPort(target, ifName), labels, text, dependsOn }] : [];
 }
 
+/** A neighbour that is gone keeps its count for an hour. */
+const neighbors: Counter = {
+  counts: 'value',
+  windowMinutes: 60,
+  isStored: true,
+  read: ({ samples }, visit) =>
+    samples('switch_neighbor_info', ['switch', 'ifName', 'protocol', 'neighbor', 'neighbor_port'], visit),
+};
+
+function findReplacedNeighbors({ counts }: CheckContext): readonly Fault[] {
+  const all = countsOf(counts, neighbors);
+  const portOf = ({ keys }: Count) => idOfCount(keys.slice(0, 3));
+  const gone = all.filter((count) => !isCurrent(count));
+  const connected = new Set(gone.length > 0 ? all.filter(isCurrent).map(portOf) : []);
+  return gone
+    .filter((count) => connected.has(portOf(count)))
+    .map(({ keys: [target = '', ifName = '', protocol, neighbor, neighbor_port] }) => ({
+      ...identifyPort(target, ifName),
+      state: 'info',
+      labels: { switch: target, ifName, protocol, neighbor, neighbor_port },
+      text: `port ${ifName} of ${target} no longer leads to ${neighbor}, but to another device`,
+    }));
+}
+
 const switchNeighborChanged = defineFault({
   name: 'SwitchNeighborChanged',
+  action: 'Check whether the cable at NAME was moved on purpose',
+  stableText: 'NAME leads to another device',
+  reportsPastEvents: true,
+  metrics: ['switch_neighbor_info'],
+  check: { part: 'network', counter: neighbors, find: findReplacedNeighbors },
   alert: {
-    file: 'switch',
+    group: 'switch',
     component: 'switch',
     severity: 'info',
-    comment: [
-      'Fires if a neighbour that the port had during the last hour is gone, and the port now has a different one.',
-    ],
-    expr: promql`
-      max without (instance, replica, job) (last_over_time(switch_neighbor_info[1h]))
-      unless on (${cluster}, switch, ifName, protocol, neighbor, neighbor_port) ${held('switch_neighbor_info')}
-      and on (${cluster}, switch, ifName, protocol) ${held('switch_neighbor_info')}
-    `,
     for: ['5m', 'a starting server may first have another name'],
-    summary: '{{ $labels.ifName }} of {{ $labels.switch }} no longer leads to {{ $labels.neighbor }}',
-    description: template`
-      Another device is connected instead of {{ $labels.neighbor_port }} of {{ $labels.neighbor }}. Check whether the
-      cable was moved intentionally. show lldp neighbors names the new device.
-    `,
+    thingLabels: ['switch', 'ifName', 'protocol', 'neighbor', 'neighbor_port'],
     dashboard: ['rackwatch-switch', 'Neighbours'],
   },
 });

@@ -5,7 +5,6 @@ import { type SwitchComponentFacts, switchFacts } from '../../sources/switch/fac
 import { type CheckInput, type Find, forEachTarget } from '../framework/check.ts';
 import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import { type Fault, type Labels, severityItems } from '../framework/finding.ts';
-import { template } from '../framework/template.ts';
 import { absenceFromStack } from './stacks.ts';
 
 /** CISCO-ENVMON-MIB has its own label for the name of each kind of component. Other MIBs use `part`. */
@@ -55,18 +54,12 @@ const switchSupplyFailed = defineFault({
     find: findUnhealthyComponents('supply'),
   },
   alert: {
-    file: 'switch',
+    group: 'switch',
     component: 'switch',
     severity: 'warning',
     for: ['2m', 'two readings of the switch'],
     thingLabels: ['switch', 'part', descriptionLabels.supply],
     otherLabels: ['kind'],
-    summary:
-      'Power supply {{ or $labels.ciscoEnvMonSupplyStatusDescr $labels.part }} of {{ $labels.switch }} has failed',
-    description: template`
-      {{ $labels.switch }} only has its other power supply, if there is one. Check the input power first, then replace
-      the power supply; the switch can keep running. show env power shows both.
-    `,
     dashboard: ['rackwatch-switch', 'Parts'],
   },
 });
@@ -100,17 +93,12 @@ const switchFanFailed = defineFault({
     find: findUnhealthyComponents('fan'),
   },
   alert: {
-    file: 'switch',
+    group: 'switch',
     component: 'switch',
     severity: 'warning',
     for: ['2m', 'two readings of the switch'],
     thingLabels: ['switch', 'part', descriptionLabels.fan],
     otherLabels: ['kind'],
-    summary: 'Fan {{ or $labels.ciscoEnvMonFanStatusDescr $labels.part }} of {{ $labels.switch }} has failed',
-    description: template`
-      The other fans still cool {{ $labels.switch }}. Watch its temperature, and replace the fan module; the switch can
-      keep running. show env fan shows all fans.
-    `,
     dashboard: ['rackwatch-switch', 'Parts'],
   },
 });
@@ -125,18 +113,12 @@ const switchTooWarm = defineFault({
     find: findUnhealthyComponents('temperature'),
   },
   alert: {
-    file: 'switch',
+    group: 'switch',
     component: 'switch',
     severity: 'warning',
     for: ['5m', 'a person may block the air inlet briefly'],
     thingLabels: ['switch', 'part', descriptionLabels.temperature],
     otherLabels: ['kind'],
-    summary: '{{ $labels.switch }} is too warm',
-    description: template`
-      {{ or $labels.ciscoEnvMonTemperatureStatusDescr $labels.part }} has exceeded its limit. If the temperature
-      increases further, the switch switches itself off and disconnects all ports. Check the inlet temperatures of the
-      servers: if they are high as well, the room is too warm.
-    `,
     dashboard: ['rackwatch-switch', 'Parts'],
   },
 });
@@ -167,16 +149,11 @@ const switchStackRingOpen = defineFault({
     }),
   },
   alert: {
-    file: 'switch',
+    group: 'switch',
     component: 'switch',
     severity: 'warning',
     for: ['5m', 'ignores the restart of a switch in the stack'],
     thingLabels: ['switch'],
-    summary: 'The ring of the stack {{ $labels.switch }} is open',
-    description: template`
-      The switches of the stack are connected in one direction only. The next failure of a cable or switch splits the
-      stack, and both parts use the same address. show switch stack-ports shows the cable.
-    `,
     dashboard: ['rackwatch-switch', 'Parts'],
   },
 });

@@ -6,12 +6,14 @@ import { linkedPorts } from '../../model/redundancy/services/switches.ts';
 import { thingId } from '../../model/things.ts';
 import { linkThing, portThing } from '../../model/things-of-facts.ts';
 import { switchFacts } from '../../sources/switch/facts.ts';
-import { forEachTarget } from '../framework/check.ts';
-import { defineFault, type FaultDefinition, findingsOfChecks, mutedInMaintenance } from '../framework/definition.ts';
+import { type Check, forEachTarget } from '../framework/check.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance } from '../framework/definition.ts';
+import { untilItsAlert } from '../framework/delay-rules.ts';
 import type { Fault } from '../framework/finding.ts';
-import { countLimit, inWords } from '../framework/limit.ts';
-import { heldAs } from '../framework/recordings.ts';
-import { promql, template } from '../framework/template.ts';
+import type { Limits } from '../framework/limit.ts';
+import { countLimit } from '../framework/limit.ts';
+import { measuredCheck } from '../framework/measured.ts';
+import { rateOf } from '../framework/readings.ts';
 import { cableAction } from './cable-action.ts';
 import { absenceFromStack } from './stacks.ts';
 
@@ -42,17 +44,12 @@ const switchPortDown = defineFault({
     ),
   },
   alert: {
-    file: 'switch',
+    group: 'switch',
     component: 'switch',
     severity: 'warning',
     for: ['2m', 'ignores a port reset by the device at the other end'],
     thingLabels: ['switch', 'ifName'],
     otherLabels: ['ifAlias', 'role'],
-    summary: 'Port {{ $labels.ifName }} of {{ $labels.switch }} ({{ $labels.ifAlias }}) has no link',
-    description: template`
-      The role of this port is {{ $labels.role }}. Check first whether the device at the other end is switched on, then
-      the cable. Run show interfaces {{ $labels.ifName }} status on the switch.
-    `,
     dashboard: ['rackwatch-switch', 'Ports of the switch'],
   },
 });
@@ -102,17 +99,12 @@ const switchHalfDuplex = defineFault({
     ),
   },
   alert: {
-    file: 'switch',
+    group: 'switch',
     component: 'switch',
     severity: 'warning',
     for: ['15m', 'a BMC may change the duplex mode while its server starts'],
     thingLabels: ['switch', 'ifName'],
     otherLabels: ['ifAlias'],
-    summary: '{{ $labels.ifName }} of {{ $labels.switch }} uses half duplex',
-    description: template`
-      Only one end of the link to {{ or $labels.ifAlias "this port" }} uses autonegotiation, so frames collide under
-      load. Enable it at both ends.
-    `,
     dashboard: ['rackwatch-switch', 'Ports of the switch'],
   },
 });
@@ -135,17 +127,12 @@ const switchPortErrDisabled = defineFault({
     ),
   },
   alert: {
-    file: 'switch',
+    group: 'switch',
     component: 'switch',
     severity: 'warning',
     for: ['2m', 'two readings of the switch'],
     thingLabels: ['switch', 'ifName'],
     otherLabels: ['ifAlias', 'cErrDisableIfStatusVlanIndex'],
-    summary: '{{ $labels.switch }} has disabled {{ $labels.ifName }}',
-    description: template`
-      The switch has detected a problem at {{ or $labels.ifAlias "this port" }}, such as a loop or a flapping link, and
-      has disabled the port until someone enables it. show interfaces status err-disabled shows the reason.
-    `,
     dashboard: ['rackwatch-switch', 'Error-disabled ports'],
   },
 });
@@ -169,70 +156,75 @@ const switchLagLegMissing = defineFault({
     }),
   },
   alert: {
-    file: 'switch',
+    group: 'switch',
     component: 'switch',
     severity: 'warning',
     for: ['15m', 'longer than the start of a server'],
     labels: mutedInMaintenance,
     thingLabels: ['switch', 'ifName'],
     otherLabels: ['lag', 'absent'],
-    summary: 'Port {{ $labels.ifName }} of {{ $labels.switch }} is not active in its bundle',
-    description: template`
-      The port has a link, but the two ends do not agree that it belongs to {{ or $labels.lag "a bundle" }}. The bundle
-      has less bandwidth and no redundancy, which the server may not detect. Compare show lacp neighbor with
-      /proc/net/bonding on the server.
-    `,
     dashboard: ['rackwatch-switch', 'Unbundled ports'],
   },
 });
 
 const maxDamagedFrames = countLimit(1, 'Maximum number of damaged frames per minute at a switch port.');
 
-const dot3StatsFCSErrorsRate15m = heldAs(
-  'dot3StatsFCSErrors_rate15m',
-  'rate(dot3StatsFCSErrors[15m]) and dot3StatsFCSErrors',
-);
+const checkLostFrames = (metric: string, problem: string, maxPerSecond: (limits: Limits) => number): Check =>
+  measuredCheck({
+    part: 'network',
+    source: switchFacts,
+    metrics: [metric],
+    labels: ['switch', 'ifName'],
+    windowMinutes: 15,
+    find: (series, { limits }) =>
+      series
+        .filter(({ readings }) => rateOf(readings) > maxPerSecond(limits))
+        .map(({ labels: { ifName, switch: target }, readings }) => ({
+          ...identifyPort(target, ifName),
+          state: 'degraded',
+          value: rateOf(readings),
+          text: `port ${ifName} of ${target} ${problem}`,
+          // Too little light damages frames.
+          possibleCauses: [portThing(target, ifName).id],
+        })),
+  });
 
 const switchFcsErrors = defineFault({
   name: 'SwitchFcsErrors',
+  action: 'Replace the cable at NAME, and then the transceiver',
   subject: 'errors on switch ports',
   limit: maxDamagedFrames,
+  delays: [untilItsAlert],
+  metrics: ['dot3StatsFCSErrors'],
+  check: checkLostFrames('dot3StatsFCSErrors', 'receives damaged frames', (limits) => limits.of(maxDamagedFrames) / 60),
   alert: {
-    file: 'switch',
+    group: 'switch',
     component: 'switch',
     severity: 'warning',
-    expr: promql`${dot3StatsFCSErrorsRate15m} > ${maxDamagedFrames} / 60`,
     for: ['15m', 'plugging in a cable damages some frames'],
     thingLabels: ['switch', 'ifName'],
-    reports: findingsOfChecks('SwitchLightOutOfRange'),
-    summary: 'Port {{ $labels.ifName }} of {{ $labels.switch }} receives damaged frames',
-    description: template`
-      More than ${inWords(maxDamagedFrames, 'frame')} a minute from {{ or $labels.ifAlias "the other end" }} has a wrong checksum and must be sent
-      again. The cause is the cable, a connector or a transceiver. Replace the cable first.
-    `,
+    otherLabels: ['ifAlias'],
     dashboard: ['rackwatch-switch', 'Lost frames'],
   },
 });
 
 const maxDiscards = countLimit(10, 'Maximum number of discarded frames per second at a switch port.');
 
-const ifOutDiscardsRate15m = heldAs('ifOutDiscards_rate15m', 'rate(ifOutDiscards[15m]) and ifOutDiscards');
-
 const switchDiscards = defineFault({
   name: 'SwitchDiscards',
+  action: 'Check the traffic to NAME, and its senders',
   subject: 'errors on switch ports',
   limit: maxDiscards,
+  delays: [untilItsAlert],
+  metrics: ['ifOutDiscards'],
+  check: checkLostFrames('ifOutDiscards', 'drops frames because it is congested', (limits) => limits.of(maxDiscards)),
   alert: {
-    file: 'switch',
+    group: 'switch',
     component: 'switch',
     severity: 'warning',
-    expr: promql`${ifOutDiscardsRate15m} > ${maxDiscards}`,
     for: ['15m', 'short peaks fill the small buffers of any switch'],
-    summary: '{{ $labels.switch }} drops frames for {{ $labels.ifName }}',
-    description: template`
-      More than ten frames a second for {{ or $labels.ifAlias "this port" }} are dropped. The port is busy, or many
-      ports send to it at the same time. Check its traffic and the senders.
-    `,
+    thingLabels: ['switch', 'ifName'],
+    otherLabels: ['ifAlias'],
     dashboard: ['rackwatch-switch', 'Lost frames'],
   },
 });

@@ -3,7 +3,6 @@ import { type SwitchFacts, switchFacts, type TransceiverFacts } from '../../sour
 import { type Find, forEachTarget, type TargetInput } from '../framework/check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../framework/definition.ts';
 import type { Fault } from '../framework/finding.ts';
-import { template } from '../framework/template.ts';
 import { cablesByPort, identifyPort } from './switch-ports.ts';
 
 /** A switch port with a fibre, and the device at the other end. */
@@ -42,16 +41,11 @@ const switchLightOutOfRange = defineFault({
     find: findReadings(describeReceivedLight),
   },
   alert: {
-    file: 'switch',
+    group: 'switch',
     component: 'switch',
     severity: 'warning',
     for: ['15m', 'a person cleans or moves the fibre'],
     labels: mutedWithMember,
-    summary: 'The received light of {{ $labels.name }} is outside of the limits of its transceiver',
-    description: template`
-      The link still works. With less light, frames are damaged, and finally the link fails. Clean both connectors, then
-      replace the patch cable, then the transceiver at the other end.
-    `,
     dashboard: ['rackwatch-switch', 'Faults'],
   },
 });
@@ -118,16 +112,11 @@ const switchTransceiverFailing = defineFault({
     find: findReadings(describeTransceiverFault),
   },
   alert: {
-    file: 'switch',
+    group: 'switch',
     component: 'switch',
     severity: 'warning',
     for: ['15m', 'a laser warms up after the start'],
     labels: mutedWithMember,
-    summary: 'The transceiver in {{ $labels.name }} works outside of its limits',
-    description: template`
-      Its temperature or the light that it transmits is outside of the limits of the module. The link will fail. Prepare
-      a spare transceiver, and check the temperature of the switch.
-    `,
     dashboard: ['rackwatch-switch', 'Faults'],
   },
 });

@@ -2,16 +2,12 @@ import { LOSS_ROUNDS, probesFacts } from '../../sources/probes/facts.ts';
 import type { FaultDefinition } from '../framework/definition.ts';
 import { defineFault, mutedInMaintenance } from '../framework/definition.ts';
 import { ifItRepeats } from '../framework/delay-rules.ts';
-import { cluster, delay, template } from '../framework/template.ts';
 import { findCutOffProbes, findProbeFaults, inALaterRound, lacksProbe, maxLosses } from './faults.ts';
 import { internetUnreachable } from './internet.ts';
 import { commandToRestartProxy } from './proxy-devices.ts';
 
-const alert = { file: 'insights', component: 'services', sources: ['probes'] } as const;
+const alert = { group: 'insights', component: 'services', sources: ['probes'] } as const;
 const check = { part: 'services', find: findProbeFaults, lacksInput: lacksProbe } as const;
-
-/** The name of the probe with its instances. The range covers the time for which the alert outlasts its finding. */
-const title = template`{{ range printf "topk(1, last_over_time(rackwatch_alert_diagnosis_info{${cluster}=%q, thing=%q, title!=''}[5m]))" $labels.${cluster} $labels.thing | query }}{{ .Labels.title }}{{ else }}{{ $labels.name }}{{ end }}`;
 
 const probeFailing = defineFault({
   name: 'ProbeFailing',
@@ -25,11 +21,6 @@ const probeFailing = defineFault({
     ...alert,
     severity: 'critical',
     for: ['3m', 'longer than the boot of an instance, and than the other sources need to find a cause'],
-    summary: template`Clients cannot use ${title}`,
-    description: template`
-      Its probe has failed for ${delay}. Check the service itself and its instance, then the
-      firewall of its server and the MTU. The page Probes shows the path and the step that fails.
-    `,
     dashboard: ['rackwatch-probes', 'Faults'],
   },
 });
@@ -41,14 +32,9 @@ const probePathCut = defineFault({
   check,
   alert: {
     ...alert,
+    // The alert of the cause names the service.
     severity: 'none',
-    comment: ['Notifies nobody, because the alert of the cause names the service.'],
     for: ['3m', 'same as ProbeFailing'],
-    summary: template`Another fault affects ${title}`,
-    description: template`
-      The probe of {{ $labels.name }} fails because of a fault on its path, which has an alert of its own. Repair that
-      fault. The page Probes shows the path.
-    `,
     dashboard: ['rackwatch-probes', 'Faults'],
   },
 });
@@ -63,11 +49,6 @@ const probeLosingRequests = defineFault({
     severity: 'warning',
     for: ['10m', `the finding ends after ${LOSS_ROUNDS.clean} rounds without a loss`],
     labels: mutedInMaintenance,
-    summary: template`${title} keeps losing requests`,
-    description: template`
-      A part of the requests to {{ $labels.name }} has failed for ${delay}. Clients have to wait or to try again. Look for
-      a backend that is down without a health check, a link with errors, or an overloaded service.
-    `,
     dashboard: ['rackwatch-probes', 'Faults'],
   },
 });
@@ -82,11 +63,6 @@ const probesCutOff = defineFault({
     component: 'rackwatch',
     severity: 'warning',
     for: ['5m', 'longer than the alerts about a silent cluster, which explain it'],
-    summary: 'The host of rackwatch cannot send its probes',
-    description: template`
-      The probes fail before they leave the host of rackwatch, so the state of their services is unknown.
-      Check its link, its routes and its resolver.
-    `,
     dashboard: ['rackwatch-self', 'Faults'],
   },
 });

@@ -17,7 +17,6 @@ import type { CheckContext, CheckInput, LacksInput } from '../framework/check.ts
 import { defineFault } from '../framework/definition.ts';
 import type { DelayRule } from '../framework/delay-rules.ts';
 import { enumerate, type Fault } from '../framework/finding.ts';
-import { template } from '../framework/template.ts';
 import { prepareCauses } from './causes.ts';
 import { adviseOnWayOut } from './internet-advice.ts';
 
@@ -114,16 +113,11 @@ export const internetUnreachable = defineFault({
   delays: [untilThirdRound],
   check: { part: 'services', find: findCutOffInstances, lacksInput: lacksResult },
   alert: {
-    file: 'insights',
+    group: 'insights',
     component: 'services',
     sources: ['probes'],
     severity: 'warning',
     for: ['5m', 'longer than three rounds of its probes, after which an outage reports it'],
-    summary: template`{{ $labels.name }} can't reach the internet`,
-    description: template`
-      No URL answers the requests from inside {{ $labels.name }}. On its server, check the default route, the DNS,
-      ip_forward, the NAT rules, the firewall and the MTU.
-    `,
     dashboard: ['rackwatch-probes', 'Faults'],
   },
 });

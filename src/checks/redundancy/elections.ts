@@ -9,7 +9,6 @@ import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import { flappingCheck } from '../framework/flapping.ts';
 import { amountLimit, countLimit } from '../framework/limit.ts';
 import { untilCounted } from '../framework/missing-input.ts';
-import { template } from '../framework/template.ts';
 
 /** An OVN server hands over its leadership before it compacts its log, at most every ten minutes. */
 const maxElections = countLimit(
@@ -81,15 +80,10 @@ const cephMonitorFlapping = defineFault({
     }),
   }),
   alert: {
-    file: 'ceph',
+    group: 'ceph',
     component: 'ceph',
     severity: 'warning',
     for: ['1m', 'the count already delays the alert'],
-    summary: 'Monitor {{ $labels.name }} keeps leaving the quorum',
-    description: template`
-      Each time, the monitors elect a leader, and changes wait. The usual causes are a crash, a slow disk, a wrong clock
-      or packet loss. Read the log of the monitor {{ $labels.name }} on its server.
-    `,
     dashboard: ['rackwatch-storage', 'Faults'],
   },
 });
@@ -117,16 +111,11 @@ const leaderUnstable = defineFault({
         }),
   },
   alert: {
-    file: 'insights',
+    group: 'insights',
     component: 'redundancy',
     severity: 'warning',
     sources: ['lxd', 'incus', 'ceph', 'ovn'],
     for: ['5m', 'a restart of all servers causes several elections'],
-    summary: 'There are constant elections in {{ $labels.name }}',
-    description: template`
-      Changes wait or fail during each election, and clients have to reconnect. The usual causes are a slow disk, a
-      busy server, or packet loss between the servers. The log of the last leader shows why it was replaced.
-    `,
     dashboard: ['rackwatch-cluster', 'Faults'],
   },
 });

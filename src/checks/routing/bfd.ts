@@ -4,11 +4,10 @@ import { thingId, thingOf } from '../../model/things.ts';
 import { type FrrBfdSession, frrFacts } from '../../sources/frr/facts.ts';
 import { withBfd } from '../framework/applies.ts';
 import { forEachTarget } from '../framework/check.ts';
-import { defineFault, type FaultDefinition, findingsOfChecks, mutedInMaintenance } from '../framework/definition.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance } from '../framework/definition.ts';
 import { type Fault, ofMember } from '../framework/finding.ts';
 import { flappingCheck } from '../framework/flapping.ts';
 import { amountLimit } from '../framework/limit.ts';
-import { delay, template } from '../framework/template.ts';
 
 const bfdSessionDown = defineFault({
   name: 'BfdSessionDown',
@@ -24,18 +23,13 @@ const bfdSessionDown = defineFault({
     }),
   },
   alert: {
-    file: 'frr',
+    group: 'frr',
     component: 'frr',
     severity: 'warning',
     for: ['5m', 'longer than the restart of a router'],
     labels: mutedInMaintenance,
     thingLabels: ['router', 'vrf', 'peer', 'interface'],
     otherLabels: ['local', 'multihop', 'bfd_name', 'absent', 'member'],
-    summary: 'BFD between {{ $labels.router }} and {{ $labels.peer }} is down',
-    description: template`
-      The BFD session of {{ $labels.router }} with {{ $labels.peer }} has been down for ${delay}, so a failed link is
-      only detected after the hold time of BGP. Run vtysh -c 'show bfd peer {{ $labels.peer }}' there.
-    `,
     dashboard: ['rackwatch-routing', 'BFD'],
   },
 });
@@ -83,19 +77,12 @@ const bfdSessionFlapping = defineFault({
     },
   }),
   alert: {
-    file: 'frr',
+    group: 'frr',
     component: 'frr',
     severity: 'warning',
     for: ['1m', 'the count already delays the alert'],
     thingLabels: ['router', 'vrf', 'peer', 'interface'],
     otherLabels: ['local', 'multihop', 'bfd_name'],
-    reports: findingsOfChecks('BfdSessionDown'),
-    summary: 'BFD between {{ $labels.router }} and {{ $labels.peer }} flaps',
-    description: template`
-      The BFD session of {{ $labels.router }} with {{ $labels.peer }} has gone down {{ $value }} times within half an
-      hour, and with it BGP. Packets are lost, or the timers are too short for the link. Run vtysh -c 'show bfd peer
-      {{ $labels.peer }} counters' there.
-    `,
     dashboard: ['rackwatch-routing', 'Flaps and restarts'],
   },
 });

@@ -1,17 +1,10 @@
 import { sessionThing } from '../../model/things-of-facts.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
 import { forEachTarget } from '../framework/check.ts';
-import {
-  defineFault,
-  type FaultDefinition,
-  findingsOfChecks,
-  mutedInMaintenance,
-  mutedWithMember,
-} from '../framework/definition.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance, mutedWithMember } from '../framework/definition.ts';
 import { flappingCheck } from '../framework/flapping.ts';
 import { amountLimit } from '../framework/limit.ts';
-import { held } from '../framework/recordings.ts';
-import { delay, promql, template } from '../framework/template.ts';
+import { measuredCheck } from '../framework/measured.ts';
 import { findFailedSessions, identifySession, titleOf } from './sessions.ts';
 
 const bgpSessionDown = defineFault({
@@ -23,19 +16,13 @@ const bgpSessionDown = defineFault({
     find: findFailedSessions(({ role }) => role !== 'transit'),
   },
   alert: {
-    file: 'frr',
+    group: 'frr',
     component: 'frr',
     severity: 'warning',
     for: ['10m', 'ignores a host that reboots without an evacuation'],
     labels: mutedInMaintenance,
     thingLabels: ['router', 'vrf', 'peer'],
     otherLabels: ['afi', 'safi', 'local_as', 'peer_as', 'absent', 'member'],
-    summary: '{{ $labels.router }} has no session with {{ $labels.peer }} ({{ $labels.afi }})',
-    description: template`
-      {{ $labels.router }} has had no {{ $labels.afi }} session with {{ $labels.peer }} (AS {{ $labels.peer_as }}) for
-      ${delay}. The routes of this peer are only reachable through others, or not at all. Run vtysh -c 'show bgp
-      neighbors {{ $labels.peer }}' there.
-    `,
     dashboard: ['rackwatch-routing', 'Sessions'],
   },
 });
@@ -66,19 +53,12 @@ const bgpSessionFlapping = defineFault({
     }),
   }),
   alert: {
-    file: 'frr',
+    group: 'frr',
     component: 'frr',
     severity: 'warning',
     for: ['1m', 'the count already delays the alert'],
     thingLabels: ['router', 'vrf', 'peer'],
     otherLabels: ['local_as', 'peer_as'],
-    reports: findingsOfChecks('BgpSessionDown', 'BgpTransitSessionDown'),
-    summary: 'The session of {{ $labels.router }} with {{ $labels.peer }} flaps',
-    description: template`
-      {{ $labels.router }} has lost its session with {{ $labels.peer }} (AS {{ $labels.peer_as }})
-      {{ $value | printf "%.0f" }} times within half an hour. Each time, its routes are withdrawn and announced again.
-      vtysh -c 'show bgp neighbors {{ $labels.peer }}' shows the last notification.
-    `,
     dashboard: ['rackwatch-routing', 'Sessions lost'],
   },
 });
@@ -101,16 +81,11 @@ const bgpPolicyMissing = defineFault({
     ),
   },
   alert: {
-    file: 'frr',
+    group: 'frr',
     component: 'frr',
     severity: 'warning',
     for: ['10m', 'an operator may still be configuring the session'],
     labels: mutedWithMember,
-    summary: '{{ $labels.name }}: the session has no routing policy, so it exchanges no routes',
-    description: template`
-      FRR exchanges no routes with an eBGP peer without a policy (RFC 8212), although the session is established. vtysh
-      -c 'show bgp summary' marks it with (Policy). Add a route-map for both directions.
-    `,
     dashboard: ['rackwatch-routing', 'Faults'],
   },
 });
@@ -134,35 +109,44 @@ const bgpPrefixLimitHit = defineFault({
     ),
   },
   alert: {
-    file: 'frr',
+    group: 'frr',
     component: 'frr',
     severity: 'warning',
     for: ['2m', 'the session stays down unless a restart timer is configured'],
     thingLabels: ['router', 'vrf', 'peer'],
     otherLabels: ['local_as', 'peer_as'],
-    summary: '{{ $labels.router }} closed the session with {{ $labels.peer }} because of too many prefixes',
-    description: template`
-      {{ $labels.router }} closed the session with {{ $labels.peer }} (AS {{ $labels.peer_as }}), which sent more
-      prefixes than allowed. The peer leaks routes, or the limit is too low. Only run clear bgp {{ $labels.peer }} when
-      you know the cause.
-    `,
     dashboard: ['rackwatch-routing', 'Sessions'],
   },
 });
 
 const bgpShutDownForgotten = defineFault({
   name: 'BgpShutDownForgotten',
+  action: 'Enable the session(s) of NAME if the maintenance is over',
+  metrics: ['frr_bgp_peer_admin_down'],
+  check: measuredCheck({
+    part: 'routing',
+    source: frrFacts,
+    metrics: ['frr_bgp_peer_admin_down'],
+    labels: ['router', 'vrf', 'peer'],
+    find: (series) =>
+      series
+        .filter(({ value }) => value === 1)
+        .map(({ labels }) => ({
+          state: 'info',
+          thing: sessionThing(labels.router, { name: labels.peer, vrf: labels.vrf }),
+          name: `${labels.router} with ${labels.peer}`,
+          labels,
+          text: `the session of ${labels.router} with ${labels.peer} is shut down`,
+          plural: 'BGP sessions are shut down',
+        })),
+  }),
   alert: {
-    file: 'frr',
+    group: 'frr',
     component: 'frr',
     severity: 'info',
-    expr: promql`${held('frr_bgp_peer_admin_down')} == 1`,
     for: ['1d', 'maintenance of a provider takes less time'],
-    summary: 'The session of {{ $labels.router }} with {{ $labels.peer }} is shut down',
-    description: template`
-      The session of {{ $labels.router }} with {{ $labels.peer }} (AS {{ $labels.peer_as }}) has been shut down for at
-      least ${delay}. If the maintenance is over, enable it with no neighbor {{ $labels.peer }} shutdown.
-    `,
+    thingLabels: ['router', 'vrf', 'peer'],
+    otherLabels: ['local_as', 'peer_as'],
     dashboard: ['rackwatch-routing', 'Sessions shut down'],
   },
 });

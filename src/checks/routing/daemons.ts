@@ -1,12 +1,14 @@
 import { thingOf } from '../../model/things.ts';
 import { frrFacts } from '../../sources/frr/facts.ts';
-import { forEachTarget } from '../framework/check.ts';
+import { type CheckContext, forEachTarget } from '../framework/check.ts';
 import { type Counter, countsOf, totalOf } from '../framework/counts.ts';
 import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import type { Fault } from '../framework/finding.ts';
-import { amountLimit, inWords } from '../framework/limit.ts';
-import { held, heldMerged } from '../framework/recordings.ts';
-import { cluster, delay, promql, template } from '../framework/template.ts';
+import { plural } from '../framework/finding.ts';
+import { amountLimit } from '../framework/limit.ts';
+import { groupSeries, measuredCheck } from '../framework/measured.ts';
+import { untilCounted } from '../framework/missing-input.ts';
+import { medianOf } from '../framework/readings.ts';
 
 const daemonCrashes = amountLimit(3, 'Number of restarts of another routing daemon within half an hour.');
 
@@ -56,67 +58,92 @@ const frrDaemonDown = defineFault({
     find: findFailedDaemons,
   },
   alert: {
-    file: 'frr',
+    group: 'frr',
     component: 'frr',
     severity: 'warning',
     for: ['2m', 'watchfrr restarts a stopped daemon within a minute'],
     thingLabels: ['router', 'daemon'],
-    summary: '{{ $labels.daemon }} on {{ $labels.router }} {{ if $value }}crashes repeatedly{{ else }}is down{{ end }}',
-    description: template`
-      watchfrr on {{ $labels.router }} has found {{ $labels.daemon }} down or hanging {{ if $value }}at least
-      {{ $value }} times within half an hour{{ else }}for ${delay}{{ end }}. Read journalctl -u frr there, then run
-      systemctl restart frr, which ends all its sessions.
-    `,
     dashboard: ['rackwatch-routing', 'Daemons and RPKI caches'],
   },
 });
 
 const bgpdStarts = amountLimit(3, 'Number of starts of bgpd within half an hour.');
 
-const bgpdRestarts30m = heldMerged(
-  'bgpd_restarts30m',
-  promql`max by (${cluster}, router) (changes(frr_bgp_start_time_seconds[30m]) and frr_bgp_start_time_seconds or quantile without (vrf, afi, safi, local_as, peer, peer_as) (0.5, resets(frr_bgp_peer_message_received_total[30m]) and frr_bgp_peer_message_received_total))`,
-);
+/**
+ * watchfrr restarts bgpd within seconds, so reads may not find it down. FRR before 10 does not report the start of bgpd,
+ * but a start resets the message counters of its peers.
+ */
+const bgpdRestarts: Counter = {
+  counts: 'resets',
+  windowMinutes: 30,
+  read({ samples }, visit) {
+    const withStart = new Set<string | undefined>();
+    samples('frr_bgp_start_time_seconds', ['router'], (keys, value) => {
+      withStart.add(keys[0]);
+      visit(keys, -Number(value));
+    });
+    samples('frr_bgp_peer_message_received_total', ['router', 'vrf', 'afi', 'safi', 'peer'], (keys, value) =>
+      visit(keys, withStart.has(keys[0]) ? undefined : value),
+    );
+  },
+};
+
+function findCrashingBgpd({ counts, limits }: CheckContext): readonly Fault[] {
+  return [...Map.groupBy(countsOf(counts, bgpdRestarts), ({ keys }) => keys[0] ?? '')].flatMap(([router, ofRouter]) => {
+    // One peer is not enough, because the counter of a peer in a listen range is also reset when it reconnects.
+    const starts = Math.floor(medianOf(ofRouter.map(totalOf)));
+    if (starts < limits.of(bgpdStarts)) return [];
+    const name = `bgpd of ${router}`;
+    const text = `${name} has started ${plural(starts, 'time')} in 30 minutes`;
+    const thing = thingOf('daemon', router, 'bgpd');
+    return { state: 'degraded', thing, name, labels: { router }, value: starts, text, isEarlyWarning: true } as const;
+  });
+}
 
 const bgpdCrashing = defineFault({
   name: 'BgpdCrashing',
+  action: 'Read the log of NAME',
+  stableText: 'NAME restarts repeatedly',
   limit: bgpdStarts,
+  metrics: ['frr_bgp_start_time_seconds', 'frr_bgp_peer_message_received_total'],
+  check: { part: 'routing', counter: bgpdRestarts, find: findCrashingBgpd, lacksInput: untilCounted(bgpdRestarts) },
   alert: {
-    file: 'frr',
+    group: 'frr',
     component: 'frr',
     severity: 'warning',
-    comment: [
-      'Aggregated over peers. watchfrr restarts bgpd within seconds, so scrapes may not detect that it was down.',
-      'FRR before 10 does not report the start time of bgpd, so the rule counts a restart when the message counters',
-      'of most peers are reset. One peer is not enough, because the counters of a peer in a listen range are also',
-      'reset when it reconnects.',
-    ],
-    expr: promql`${bgpdRestarts30m} >= ${bgpdStarts}`,
     for: ['1m', 'the range of the query already delays the alert'],
-    summary: 'bgpd on {{ $labels.router }} restarts repeatedly',
-    description: template`
-      bgpd on {{ $labels.router }} has started at least ${inWords(bgpdStarts, 'time')} within half an hour. Each time, all its sessions
-      end. journalctl -u frr there shows the reason. If an update of a peer causes the crash, it happens again with each
-      session of this peer.
-    `,
+    thingLabels: ['router'],
     dashboard: ['rackwatch-routing', 'Flaps and restarts'],
   },
 });
 
 const rpkiCachesGone = defineFault({
   name: 'RpkiCachesGone',
+  action: 'Check the RPKI caches of NAME',
+  metrics: ['frr_rpki_cache_state'],
+  check: measuredCheck({
+    part: 'routing',
+    source: frrFacts,
+    metrics: ['frr_rpki_cache_state'],
+    labels: ['router', 'vrf', 'host', 'port'],
+    find: (series) =>
+      groupSeries(series, 'router', 'vrf')
+        .filter((caches) => caches.every(({ value }) => value === 0))
+        .map(([{ labels }]) => ({
+          state: 'info',
+          thing: thingOf('daemon', labels.router, 'rpki', labels.vrf),
+          name: labels.router,
+          labels: { router: labels.router, vrf: labels.vrf },
+          text: `${labels.router} has no connection to any RPKI cache`,
+          hint: 'When their data has expired, it cannot detect hijacked prefixes',
+        })),
+  }),
   alert: {
-    file: 'frr',
+    group: 'frr',
     component: 'frr',
     severity: 'info',
-    comment: ['Aggregated over caches, because one connected cache is sufficient.'],
-    expr: promql`max by (${cluster}, router, vrf) (${held('frr_rpki_cache_state')}) == 0`,
     for: ['10m', 'a cache loads its data for minutes after a restart'],
-    summary: '{{ $labels.router }} has no connection to any RPKI cache',
-    description: template`
-      bgpd on {{ $labels.router }} is connected to none of its RPKI caches. When their data has expired, it cannot
-      detect hijacked prefixes. Run vtysh -c 'show rpki cache-connection' there, then check the validator.
-    `,
+    thingLabels: ['router', 'vrf'],
     dashboard: ['rackwatch-routing', 'Daemons and RPKI caches'],
   },
 });

@@ -19,7 +19,6 @@ import { allOf, type CheckInput, forEachTarget } from '../framework/check.ts';
 import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import { ifItLasts } from '../framework/delay-rules.ts';
 import type { Fault } from '../framework/finding.ts';
-import { template } from '../framework/template.ts';
 import { titleOf } from './sessions.ts';
 import { bgpRoutesUnusable, findUnusableDefaultRoutes, receivesUnusable } from './unusable-routes.ts';
 import { findPartlyWithdrawn, findWithdrawnPrefixes, listWithdrawals, outageThing } from './withdrawn-prefixes.ts';
@@ -86,15 +85,10 @@ const bgpRoutesGone = defineFault({
     find: allOf(findEmptySessions, findPartlyWithdrawn),
   },
   alert: {
-    file: 'frr',
+    group: 'frr',
     component: 'frr',
     severity: 'warning',
     for: ['10m', 'an operator may be draining the router'],
-    summary: 'There are no more {{ $labels.name }}',
-    description: template`
-      The session with the provider is up, but has lost some or all routes in this direction. vtysh -c 'show bgp
-      summary' shows the numbers of prefixes. Check the route-maps and prefix lists of the session.
-    `,
     dashboard: ['rackwatch-routing', 'Faults'],
   },
 });
@@ -162,15 +156,10 @@ const bgpTransitWithoutRoutes = defineFault({
   delays: [whenConverged],
   check: { part: 'routing', find: allOf(findEmptyDirections, findWithdrawnPrefixes, findLostDefaultRoutes) },
   alert: {
-    file: 'frr',
+    group: 'frr',
     component: 'frr',
     severity: 'critical',
     for: ['3m', 'a new session gets its routes within a minute'],
-    summary: 'Sessions with providers are up, but no {{ $labels.name }}',
-    description: template`
-      These routes were exchanged before. Without them, traffic between the cluster and the internet stops. vtysh -c
-      'show bgp summary' shows the numbers of prefixes. Check the route-maps and prefix lists, then call the provider.
-    `,
     dashboard: ['rackwatch-routing', 'Faults'],
   },
 });
@@ -212,15 +201,10 @@ const bgpRoutesNotInstalled = defineFault({
     find: allOf(findEmptyKernels, findUnusableDefaultRoutes),
   },
   alert: {
-    file: 'frr',
+    group: 'frr',
     component: 'frr',
     severity: 'critical',
     for: ['3m', "the kernel's table is read once a minute"],
-    summary: 'The {{ $labels.name }} are not installed',
-    description: template`
-      The router receives these routes by BGP, but its kernel has none of them. It still attracts traffic, and drops it.
-      Run vtysh -c 'show bgp nexthop' -c 'show ip route summary', and read the log of zebra.
-    `,
     dashboard: ['rackwatch-routing', 'Faults'],
   },
 });
@@ -245,15 +229,10 @@ const routerNotForwarding = defineFault({
     ),
   },
   alert: {
-    file: 'frr',
+    group: 'frr',
     component: 'frr',
     severity: 'critical',
     for: ['2m', 'a router that starts may enable forwarding after its sessions'],
-    summary: 'Forwarding is off for {{ $labels.name }}',
-    description: template`
-      The router attracts traffic with its routes or its virtual address, and its kernel drops it. Run vtysh -c 'show ip
-      forwarding' -c 'show ipv6 forwarding' there, then check frr.conf and the settings of sysctl.
-    `,
     dashboard: ['rackwatch-routing', 'Faults'],
   },
 });

@@ -10,7 +10,6 @@ import type { CheckInput } from '../framework/check.ts';
 import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import { afterAChange } from '../framework/delay-rules.ts';
 import { enumerate } from '../framework/finding.ts';
-import { template } from '../framework/template.ts';
 
 const routeMissing = defineFault({
   name: 'RouteMissing',
@@ -36,19 +35,12 @@ const routeMissing = defineFault({
       })),
   },
   alert: {
-    file: 'insights',
+    group: 'insights',
     component: 'routes',
     severity: 'warning',
     for: ['5m', 'a router learns its routes within a minute after its start'],
     thingLabels: ['prefix'],
     otherLabels: ['nexthop'],
-    summary: 'The route to {{ $labels.prefix }} via {{ $labels.nexthop }} is missing',
-    description: template`
-      {{ $labels.prefix }} via {{ $labels.nexthop }} should be announced, but a router lacks it. Other next hops may
-      carry the traffic. rackwatch_route_missing names the router. Compare lxc (or incus) network get NETWORK
-      bgp.ipv4.nexthop with vtysh -c 'show bgp {{ if match \`:\` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast
-      {{ $labels.prefix }}'.
-    `,
     dashboard: ['rackwatch-routing', 'Missing routes'],
   },
 });
@@ -74,17 +66,11 @@ const prefixUnreachable = defineFault({
       })),
   },
   alert: {
-    file: 'insights',
+    group: 'insights',
     component: 'routes',
     severity: 'critical',
     for: ['3m', 'after a failure, graceful restart keeps routes for two minutes'],
     thingLabels: ['prefix'],
-    summary: 'No router has a route to {{ $labels.prefix }}',
-    description: template`
-      {{ $labels.prefix }} should be announced, but no responding router has a route to it. Its service is not reachable
-      from the internet. Run vtysh -c 'show bgp {{ if match \`:\` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast
-      {{ $labels.prefix }}' on a router, then check the instance or network of this prefix.
-    `,
     dashboard: ['rackwatch-routing', 'Routers by prefix'],
   },
 });
@@ -151,18 +137,11 @@ const routeUnexpected = defineFault({
       })),
   },
   alert: {
-    file: 'insights',
+    group: 'insights',
     component: 'routes',
     severity: 'warning',
     for: ['15m', 'both members may announce a moved instance until graceful restart ends'],
     thingLabels: ['prefix', 'nexthop'],
-    summary: '{{ $labels.prefix }} is unexpectedly announced via {{ $labels.nexthop }}',
-    description: template`
-      A router has a route to {{ $labels.prefix }} via {{ $labels.nexthop }} that is not in the configuration of the
-      cluster. It may lead traffic to a wrong destination. vtysh -c 'show bgp
-      {{ if match \`:\` $labels.prefix }}ipv6{{ else }}ipv4{{ end }} unicast {{ $labels.prefix }}' shows which peer
-      announces it.
-    `,
     dashboard: ['rackwatch-routing', 'Unexpected routes'],
   },
 });

@@ -9,16 +9,9 @@ import { missingThing } from '../../model/things-of-facts.ts';
 import { type FrrFacts, frrFacts } from '../../sources/frr/facts.ts';
 import type { CheckInput } from '../framework/check.ts';
 import { allOf } from '../framework/check.ts';
-import {
-  defineFault,
-  type FaultDefinition,
-  findingsOfChecks,
-  type SelectFindings,
-  withLabels,
-} from '../framework/definition.ts';
+import { defineFault, type FaultDefinition, type SelectFindings, withLabels } from '../framework/definition.ts';
 import type { Fault } from '../framework/finding.ts';
 import { type DatedFinding, type Labels, labelSetsOf } from '../framework/finding.ts';
-import { delay, template } from '../framework/template.ts';
 import { belowMinimum } from '../redundancy/missing-units.ts';
 import { findFailedSessions } from './sessions.ts';
 
@@ -56,20 +49,13 @@ const bgpTransitLost = defineFault({
   inputs: ['transit-role'],
   metrics: ['frr_bgp_peer_state', 'frr_bgp_peer_info'],
   alert: {
-    file: 'frr',
+    group: 'frr',
     component: 'frr',
     severity: 'critical',
     for: ['1m', 'longer than a reset of a session'],
     thingLabels: [],
     otherLabels: ['vrf', 'afi'],
-    reports: belowMinimum(({ part }) => (part === 'bgp_transit' ? {} : undefined)),
     firesFor: lostTransit,
-    summary: 'No session with any provider ({{ $labels.afi }})',
-    description: template`
-      No router has an established session with any provider for {{ $labels.afi }}. The cluster has no internet access
-      for this address family. Run vtysh -c 'show bgp summary' on each router, check the WAN links, then call the
-      provider.
-    `,
     dashboard: ['rackwatch-routing', 'Sessions'],
   },
 });
@@ -144,18 +130,12 @@ const bgpTransitGone = defineFault({
   metrics: ['frr_bgp_peer_state', 'frr_bgp_peer_info'],
   check: { part: 'routing', find: allOf(findNoProviders, findLostFamilies) },
   alert: {
-    file: 'frr',
+    group: 'frr',
     component: 'frr',
     severity: 'critical',
     for: ['2m', 'a restarted bgpd lists its sessions immediately'],
     thingLabels: [],
     otherLabels: ['vrf', 'afi'],
-    summary: 'No router has a configured session with a provider any more ({{ $labels.afi }})',
-    description: template`
-      There were sessions with providers for {{ $labels.afi }}, and now no router lists any, up or
-      down. bgpd does not run, or has lost its configuration. Run vtysh -c 'show bgp summary' and systemctl status frr
-      on each router, then check /etc/frr/daemons and frr.conf.
-    `,
     dashboard: ['rackwatch-routing', 'Sessions'],
   },
 });
@@ -165,20 +145,13 @@ const bgpTransitPeerDown = defineFault({
   judgedAs: 'BgpTransitSessionDown',
   metrics: ['frr_bgp_peer_state', 'frr_bgp_peer_info'],
   alert: {
-    file: 'frr',
+    group: 'frr',
     component: 'frr',
     severity: 'warning',
     for: ['3m', 'ignores a reset, and a restart of the only router with a session'],
     thingLabels: ['vrf', 'peer'],
     otherLabels: ['afi', 'peer_as'],
-    reports: findingsOfChecks('BgpTransitSessionDown'),
     firesFor: (findings, input) => listUnreplaced(findings, input, 'same peer'),
-    summary: "No router has a session with the provider's router {{ $labels.peer }} ({{ $labels.afi }})",
-    description: template`
-      None of our routers has a session with {{ $labels.peer }} (AS {{ $labels.peer_as }}) for {{ $labels.afi }}. The
-      remaining provider is a single point of failure. vtysh -c 'show bgp neighbors {{ $labels.peer }}' shows why the
-      last session ended. Call the provider.
-    `,
     dashboard: ['rackwatch-routing', 'Sessions'],
   },
 });
@@ -194,18 +167,12 @@ const bgpTransitSessionDown = defineFault({
     find: findFailedSessions(({ role }) => role === 'transit'),
   },
   alert: {
-    file: 'frr',
+    group: 'frr',
     component: 'frr',
     severity: 'warning',
     for: ['3m', 'a router opens its sessions within a minute after its start'],
     thingLabels: ['router', 'vrf', 'peer'],
     otherLabels: ['afi', 'local_as', 'peer_as'],
-    summary: '{{ $labels.router }} has no session with provider {{ $labels.peer }} ({{ $labels.afi }})',
-    description: template`
-      {{ $labels.router }} has had no {{ $labels.afi }} session with {{ $labels.peer }} (AS {{ $labels.peer_as }}) for
-      ${delay}. Other routers still have a session with it. Run vtysh -c 'show bgp neighbors {{ $labels.peer }}' there,
-      then ping the peer from there.
-    `,
     dashboard: ['rackwatch-routing', 'Sessions'],
   },
 });

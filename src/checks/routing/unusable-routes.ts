@@ -9,7 +9,6 @@ import { type CheckInput, forEachTarget } from '../framework/check.ts';
 import { defineFault } from '../framework/definition.ts';
 import { afterAChange } from '../framework/delay-rules.ts';
 import { enumerate, type Fault } from '../framework/finding.ts';
-import { template } from '../framework/template.ts';
 
 const isDefault = (prefix: string): boolean => prefix === defaultRoutes[familyOf(prefix)];
 
@@ -65,15 +64,10 @@ export const bgpRoutesUnusable = defineFault({
     find: (input) => [...Map.groupBy(listNeeded(input), ({ thing }) => thing.id).values()].map(describeRoutes),
   },
   alert: {
-    file: 'frr',
+    group: 'frr',
     component: 'frr',
     severity: 'warning',
     for: ['3m', 'a router that starts resolves its next hops within a minute'],
-    summary: 'The {{ $labels.name }} are received, but unusable',
-    description: template`
-      A router has no route to this next hop, or dampening suppresses the routes. Run vtysh -c 'show bgp nexthop' there.
-      Then check its interfaces, its static routes, and the route-maps that set the next hop.
-    `,
     dashboard: ['rackwatch-routing', 'Faults'],
   },
 });

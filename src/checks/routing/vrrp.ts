@@ -8,7 +8,6 @@ import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import type { Finding } from '../framework/finding.ts';
 import { flappingCheck } from '../framework/flapping.ts';
 import { amountLimit } from '../framework/limit.ts';
-import { template } from '../framework/template.ts';
 
 const listMasters = ({ thing }: Finding, facts: FactsView): readonly Side[] =>
   countMasters(facts)
@@ -39,18 +38,12 @@ const vrrpMasterCount = defineFault({
         })),
   },
   alert: {
-    file: 'frr',
+    group: 'frr',
     component: 'frr',
     severity: 'critical',
     for: ['1m', 'an election takes three to four advertisement intervals, which are seconds'],
     thingLabels: ['vrid', 'address'],
     otherLabels: ['afi'],
-    summary: 'Virtual router {{ $labels.vrid }} at {{ $labels.address }} has {{ $value }} masters',
-    description: template`
-      Virtual router {{ $labels.vrid }} with the address {{ $labels.address }} has {{ $value }} masters instead of one.
-      Without a master, OVN networks have no external access; with two, half of the packets are lost. Run vtysh -c 'show
-      vrrp' on each router, then check the uplink VLAN.
-    `,
     dashboard: ['rackwatch-routing', 'VRRP masters'],
   },
 });
@@ -79,17 +72,12 @@ const vrrpFlapping = defineFault({
     }),
   }),
   alert: {
-    file: 'frr',
+    group: 'frr',
     component: 'frr',
     severity: 'warning',
     for: ['1m', 'the count already delays the alert'],
     thingLabels: ['router', 'vrid'],
     otherLabels: ['proto', 'interface', 'subinterface'],
-    summary: 'Virtual router {{ $labels.vrid }} moves repeatedly between routers',
-    description: template`
-      Virtual router {{ $labels.vrid }} on {{ $labels.interface }} of {{ $labels.router }} has changed its state {{ $value }} times within half an hour. Each time, connections through its address are interrupted. Advertisements are
-      lost: check the switch and the load of the routers.
-    `,
     dashboard: ['rackwatch-routing', 'Flaps and restarts'],
   },
 });

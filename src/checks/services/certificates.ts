@@ -3,7 +3,6 @@ import { type CertificateInUse, listServedCertificates, validityOf } from '../..
 import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import { enumerate, type Fault, plural } from '../framework/finding.ts';
 import { amountLimit, ratioLimit } from '../framework/limit.ts';
-import { template } from '../framework/template.ts';
 
 const maxWarningDays = amountLimit(30, 'Earliest warning before a certificate of a service expires, in days.');
 
@@ -30,7 +29,7 @@ function timeInWords(ms: number): string {
 }
 
 const commonOfAlerts = {
-  file: 'insights',
+  group: 'insights',
   component: 'services',
   sources: ['haproxy', 'probes'],
   dashboard: ['rackwatch-overview', 'Faults'],
@@ -62,11 +61,6 @@ const servedCertificateExpiring = defineFault({
     ...commonOfAlerts,
     severity: 'warning',
     for: ['5m', 'a certificate of twelve hours only has 90 minutes left'],
-    summary: 'A certificate expires soon: {{ $labels.name }}',
-    description: template`
-      Clients will refuse the service when this certificate expires. An automatic renewal should have replaced it by
-      now. Renew it, or reload the service if its file is already new.
-    `,
   },
 });
 
@@ -92,11 +86,6 @@ const servedCertificateInvalid = defineFault({
     ...commonOfAlerts,
     severity: 'critical',
     for: ['2m', 'a service that was stopped renews its certificate when it starts'],
-    summary: 'A certificate has expired or is not yet valid: {{ $labels.name }}',
-    description: template`
-      Clients that get this certificate refuse the service. Renew it and reload the service, or remove it if its name is
-      no longer in use.
-    `,
   },
 });
 

@@ -10,7 +10,6 @@ import { defineFault, type FaultDefinition, mutedWithMember, withLabels } from '
 import { ifItRepeats } from '../framework/delay-rules.ts';
 import { dependingOn, type Fault, rankOf } from '../framework/finding.ts';
 import { awaitedIf } from '../framework/missing-input.ts';
-import { template } from '../framework/template.ts';
 import { commandToRestart, describeSilentBridge, untilNetworksAreListed, whileBridgeIsUnread } from './bridge-dns.ts';
 import { findUnmatchedRules, memberAndDependenciesOf } from './programs.ts';
 
@@ -29,7 +28,7 @@ const dnsServiceDown = defineFault({
     lacksInput: whileBridgeIsUnread,
   },
   alert: {
-    file: 'dns',
+    group: 'dns',
     component: 'services',
     severity: 'critical',
     for: ['1m', 'a route moves to the next server within seconds'],
@@ -40,12 +39,6 @@ const dnsServiceDown = defineFault({
         findings.filter(({ check }) => check === 'DnsServiceDown'),
         ({ name, role }) => (role === 'anycast' ? { role, name } : { role }),
       ),
-    summary: 'No DNS server answers ({{ $labels.role }}{{ with $labels.name }} {{ . }}{{ end }})',
-    description: template`
-      No server with the role {{ $labels.role }} responds to any query{{ with $labels.name }} at the address
-      {{ . }}{{ end }}. Everything that needs names fails. Run dig @ADDRESS with the unicast address of each server,
-      then check whether the anycast route is announced.
-    `,
     dashboard: ['rackwatch-dns', 'Servers'],
   },
 });
@@ -135,7 +128,7 @@ const dnsOriginDown = defineFault({
     ),
   },
   alert: {
-    file: 'dns',
+    group: 'dns',
     component: 'services',
     severity: 'warning',
     for: ['2m', 'longer than a restart, or the start of a container that was moved'],
@@ -148,12 +141,6 @@ const dnsOriginDown = defineFault({
         findings.filter(({ check }) => check === 'DnsOriginDown' || check === 'DnsServiceDown'),
         (labels) => (labels['name'] && labels['role'] !== 'anycast' ? labels : undefined),
       ),
-    summary: 'DNS server {{ $labels.name }} does not answer ({{ $labels.role }})',
-    description: template`
-      {{ $labels.name }}{{ with $labels.member }} on {{ . }} runs, but{{ end }} does not respond at its own address.
-      Clients whose anycast route leads to it have no DNS. Read the log of the server in the instance, and withdraw its
-      route until it responds.
-    `,
     dashboard: ['rackwatch-dns', 'Servers'],
   },
 });
@@ -191,16 +178,11 @@ const dnsOriginMismatch = defineFault({
         })),
   },
   alert: {
-    file: 'dns',
+    group: 'dns',
     component: 'services',
     severity: 'warning',
     for: ['15m', 'a new server is unknown for a minute after its route appears, and the finding can last ten more'],
     thingLabels: ['name'],
-    summary: 'An unknown server answers at the anycast address {{ $labels.name }}',
-    description: template`
-      The server that responds at {{ $labels.name }} is none of the known servers. A forgotten or foreign server
-      announces the route. dig +nsid @{{ $labels.name }} shows its name, and the route tables show its location.
-    `,
     dashboard: ['rackwatch-dns', 'Servers behind the anycast address'],
   },
 });
@@ -220,16 +202,11 @@ const dnsTcpFailing = defineFault({
         })),
   },
   alert: {
-    file: 'dns',
+    group: 'dns',
     component: 'services',
     severity: 'warning',
     for: ['10m', 'a restart, and a few lost packets'],
     labels: mutedWithMember,
-    summary: '{{ $labels.name }} does not answer DNS by TCP',
-    description: template`
-      Small responses arrive by UDP, but large ones and zone transfers fail. A firewall blocks TCP port 53, or the
-      server does not listen there.
-    `,
     dashboard: ['rackwatch-dns', 'Faults'],
   },
 });
@@ -253,16 +230,11 @@ const dnsRecursionFailing = defineFault({
     },
   },
   alert: {
-    file: 'dns',
+    group: 'dns',
     component: 'services',
     severity: 'warning',
     for: ['5m', 'a route change or a restart of the uplink'],
     labels: mutedWithMember,
-    summary: '{{ $labels.name }} resolves only names from its cache',
-    description: template`
-      The resolver only answers names from its cache, perhaps with expired data, because it cannot reach other servers.
-      Check its external connection.
-    `,
     dashboard: ['rackwatch-dns', 'Faults'],
   },
 });

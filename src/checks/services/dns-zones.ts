@@ -13,7 +13,6 @@ import { dnsFacts } from '../../sources/dns/facts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../framework/definition.ts';
 import { enumerate, type Fault } from '../framework/finding.ts';
 import { untilWatched } from '../framework/missing-input.ts';
-import { delay, template } from '../framework/template.ts';
 import { serverFields } from './dns-servers.ts';
 import { nsdZoneThing } from './nsd.ts';
 import { memberAndDependenciesOf } from './programs.ts';
@@ -27,19 +26,12 @@ const dnsAnswerWrong = defineFault({
     find: ({ facts }) => dnsServers(facts).flatMap(findWrongAnswers),
   },
   alert: {
-    file: 'dns',
+    group: 'dns',
     component: 'services',
     severity: 'warning',
     for: ['5m', 'ignores a resolver whose default route has just changed, and a zone that is loading'],
     thingLabels: ['role', 'project', 'name'],
     otherLabels: ['member', 'zone', 'domain'],
-    summary: '{{ $labels.name }} answers {{ $labels.zone }}{{ $labels.domain }} incorrectly',
-    description: template`
-      {{ $labels.name }} responds, but the response for {{ $labels.zone }}{{ $labels.domain }} is wrong. rackwatch
-      expects an authoritative SOA record for a zone, a record for a name, and SERVFAIL for a name with an invalid
-      signature. An expired zone returns SERVFAIL. dig @ADDRESS {{ $labels.zone }}{{ $labels.domain }} shows the
-      response.
-    `,
     dashboard: ['rackwatch-dns', 'Zones and names'],
   },
 });
@@ -100,18 +92,13 @@ const dnsSerialLag = defineFault({
         })),
   },
   alert: {
-    file: 'dns',
+    group: 'dns',
     component: 'services',
     severity: 'warning',
     checkDelayMs: MAX_TRANSFER_MS,
     for: ['15m', 'a server that missed the notification checks for changes after the refresh time of the zone'],
     thingLabels: ['project', 'name', 'zone'],
     otherLabels: ['member', 'role'],
-    summary: '{{ $labels.name }} has an old version of {{ $labels.zone }}',
-    description: template`
-      {{ $labels.name }} has returned an old version of {{ $labels.zone }} for ${delay}, so clients get different data
-      depending on the server. Search for the transfer in the log of the server.
-    `,
     dashboard: ['rackwatch-dns', 'Zones and names'],
   },
 });
@@ -133,17 +120,12 @@ const dnsSerialWentBack = defineFault({
         }),
   },
   alert: {
-    file: 'dns',
+    group: 'dns',
     component: 'services',
     severity: 'warning',
     checkDelayMs: MAX_TRANSFER_MS,
     for: ['15m', 'a server that starts with an old file fetches the newest version'],
     labels: mutedWithMember,
-    summary: 'A zone has a lower serial than before: {{ $labels.name }}',
-    description: template`
-      Other servers keep the version with the higher serial, and never fetch this one. Clients get old data from them.
-      Set a serial that is higher than that of every server.
-    `,
     dashboard: ['rackwatch-dns', 'Faults'],
   },
 });

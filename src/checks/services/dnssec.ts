@@ -5,7 +5,6 @@ import type { CheckInput } from '../framework/check.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../framework/definition.ts';
 import { enumerate, type Fault, plural } from '../framework/finding.ts';
 import { amountLimit } from '../framework/limit.ts';
-import { template } from '../framework/template.ts';
 
 const minSignatureDays = amountLimit(
   2,
@@ -22,16 +21,11 @@ const dnsSignatureExpiring = defineFault({
     find: findExpiringSignatures,
   },
   alert: {
-    file: 'dns',
+    group: 'dns',
     component: 'services',
     severity: 'warning',
     for: ['30m', 'time to sign the zone and to transfer it to all servers'],
     labels: mutedWithMember,
-    summary: 'The DNSSEC signatures of {{ $labels.name }} expire soon, or have expired',
-    description: template`
-      After the expiry, validating resolvers answer all names of the zone with SERVFAIL. The signer has stopped, or a
-      server does not fetch the new version. Sign the zone again.
-    `,
     dashboard: ['rackwatch-dns', 'Faults'],
   },
 });
@@ -91,16 +85,11 @@ const dnsDelegationBroken = defineFault({
     find: findBrokenDelegations,
   },
   alert: {
-    file: 'dns',
+    group: 'dns',
     component: 'services',
     severity: 'warning',
     for: ['10m', 'time for a server to fetch the new keys'],
     labels: mutedWithMember,
-    summary: 'The DS records of {{ $labels.name }} match none of its keys',
-    description: template`
-      Validating resolvers answer all names of the zone with SERVFAIL. The zone has new keys, and its parent still has
-      the DS records of the old ones. Replace them at the registrar, or restore the old key.
-    `,
     dashboard: ['rackwatch-dns', 'Faults'],
   },
 });

@@ -1,30 +1,29 @@
 import type { FactsView } from '../../engine/insight.ts';
+import { percent } from '../../engine/units.ts';
 import { isInDoubt } from '../../model/members/index-of-members.ts';
 import { type Backend, backendsOf } from '../../model/services/backends.ts';
 import { partOf, thingOf } from '../../model/things.ts';
 import { programThing } from '../../model/things-of-facts.ts';
 import { haproxyFacts } from '../../sources/haproxy/facts.ts';
 import { servedBy } from '../framework/affected-instances.ts';
+import type { CheckContext } from '../framework/check.ts';
 import { ifTwoSidesRepeat, type Side } from '../framework/conflicts.ts';
 import {
   defineFault,
   type FaultDefinition,
   findingsOfCheck,
-  findingsOfChecks,
   mutedInMaintenance,
   mutedWithMember,
-  projectSuffix,
 } from '../framework/definition.ts';
+import { untilItsAlert } from '../framework/delay-rules.ts';
 import { enumerate, type Fault, type Finding, labelSetsOf } from '../framework/finding.ts';
-import { countLimit, inPercent, ratioLimit } from '../framework/limit.ts';
-import { held, heldAs, heldForeign } from '../framework/recordings.ts';
-import { promql, template } from '../framework/template.ts';
+import { countLimit, ratioLimit } from '../framework/limit.ts';
+import { groupSeries, type Measured, measuredCheck, totalRateOf } from '../framework/measured.ts';
 import { type Balancer, balancersOf, createFault, forEachBalancer } from './haproxy.ts';
 import { dependenciesOf, memberAndDependenciesOf } from './programs.ts';
 
 const haproxyNoServers = defineFault({
   name: 'HaproxyNoServers',
-  isRequiredBecause: 'it mutes other alerts',
   action: 'Start or enable a server of the backend(s) NAME',
   delays: [ifTwoSidesRepeat(listDisagreeing)],
   check: {
@@ -38,23 +37,12 @@ const haproxyNoServers = defineFault({
     },
   },
   alert: {
-    file: 'haproxy',
+    group: 'haproxy',
     component: 'services',
     severity: 'critical',
-    comment: [
-      'A backend without configured servers is not down. Aggregated over load balancers, because one that reaches a',
-      'server is sufficient.',
-    ],
-    expr: promql`min without (name, member, state) (${heldForeign('haproxy_backend_status')}{state="DOWN"}) == 1`,
     for: ['2m', 'ignores a restart of the only server, or its move to another member'],
     thingLabels: ['project', 'proxy'],
     firesFor: findingsOfCheck('HaproxyNoServers', ({ subject }) => subject.kind === 'backend'),
-    summary: template`No server of {{ $labels.proxy }} is available${projectSuffix}`,
-    description: template`
-      No load balancer reaches any server of the backend {{ $labels.proxy }}, so its users get errors. Check the servers
-      first, then the network between them and the load balancer. show stat at the socket of HAProxy shows the result of
-      each health check.
-    `,
     dashboard: ['rackwatch-haproxy', 'Backends down'],
   },
 });
@@ -139,23 +127,13 @@ const haproxyServerDown = defineFault({
     find: ({ facts }) => backendsOf(facts).filter(hasServerUp).flatMap(findFailingServers),
   },
   alert: {
-    file: 'haproxy',
+    group: 'haproxy',
     component: 'services',
     severity: 'warning',
-    comment: ['Aggregated over load balancers: the one that reports the most servers as down counts.'],
-    expr: promql`max without (name, member, state) (${heldForeign('haproxy_backend_agg_server_status')}{state="DOWN"}) > 0`,
     for: ['5m', 'ignores a restart, and an instance that moves'],
     labels: mutedInMaintenance,
     thingLabels: ['project', 'proxy'],
     otherLabels: ['member', 'absent'],
-    reports: findingsOfChecks('HaproxyNoServers'),
-    coveredBy: 'HaproxyNoServers',
-    summary: template`{{ $value }} of the servers of {{ $labels.proxy }} down{{ with $labels.member }} on {{ . }}{{ end }}${projectSuffix}`,
-    description: template`
-      Load balancers do not reach {{ $value }} of the servers of the backend {{ $labels.proxy }}, and use the others. A
-      load balancer that reaches none returns errors. The overview, and show stat at the socket of HAProxy, name the
-      servers.
-    `,
     dashboard: ['rackwatch-haproxy', 'Backends'],
   },
 });
@@ -175,16 +153,11 @@ const haproxyAgentSilent = defineFault({
     }),
   },
   alert: {
-    file: 'haproxy',
+    group: 'haproxy',
     component: 'services',
     severity: 'warning',
     for: ['10m', 'a restart of the agent'],
     labels: mutedWithMember,
-    summary: 'HAProxy cannot reach agents of its servers: {{ $labels.name }}',
-    description: template`
-      HAProxy keeps the last weight and state that the agent has returned. A drained server stays drained, and an
-      overloaded one gets as many requests as before. Check the agent on the server.
-    `,
     dashboard: ['rackwatch-haproxy', 'Faults'],
   },
 });
@@ -193,37 +166,53 @@ const maxErrors = ratioLimit(0.05, 'Responses of a frontend with a 5xx status, a
 
 const minRequests = countLimit(0.2, 'Requests per second below which these errors are ignored.');
 
-const frontendHttpResponsesRate5m = heldAs(
-  'haproxy_frontend_http_responses_rate5m',
-  'rate(haproxy_frontend_http_responses_total[5m]) and haproxy_frontend_http_responses_total',
-);
+/** Sums all load balancers up. With little traffic, a single error would give a high ratio. */
+function judgeErrors(
+  series: readonly [Measured<'project' | 'proxy' | 'code'>, ...Measured<'project' | 'proxy' | 'code'>[]],
+  { findings, limits }: CheckContext,
+): Fault | [] {
+  const total = totalRateOf(series);
+  const ratio = totalRateOf(series.filter(({ labels }) => labels.code === '5xx')) / total;
+  if (total <= limits.of(minRequests) || ratio <= limits.of(maxErrors)) return [];
+  const { project, proxy } = series[0].labels;
+  // HAProxy itself answers with 503 for a backend without servers, and does not say which frontends use it.
+  const outages = findings.filter(
+    (one) => one.check === 'HaproxyNoServers' && labelSetsOf(one)[0]?.['project'] === project,
+  );
+  return {
+    state: 'degraded',
+    thing: thingOf('program', 'HAProxy', 'frontend', project, proxy),
+    name: proxy,
+    labels: { project, proxy },
+    value: ratio,
+    text: `${percent(ratio)} of the responses of the frontend ${proxy} are errors`,
+    possibleCauses: outages.map(({ thing }) => thing),
+  };
+}
 
 const haproxyErrors = defineFault({
   name: 'HaproxyErrors',
+  action: 'Read the logs of the servers behind NAME',
+  stableText: 'many responses of the frontend NAME are errors',
   subject: 'error rates of services',
   limit: maxErrors,
   otherLimits: { min_rate: minRequests },
+  delays: [untilItsAlert],
+  metrics: ['haproxy_frontend_http_responses_total'],
+  check: measuredCheck({
+    part: 'services',
+    source: haproxyFacts,
+    metrics: ['haproxy_frontend_http_responses_total'],
+    labels: ['project', 'proxy', 'name', 'code'],
+    windowMinutes: 5,
+    find: (series, context) => groupSeries(series, 'project', 'proxy').flatMap((own) => judgeErrors(own, context)),
+  }),
   alert: {
-    file: 'haproxy',
+    group: 'haproxy',
     component: 'services',
     severity: 'warning',
-    comment: [
-      template`Aggregated over load balancers and response codes, for the ratio. Requires more than ${minRequests} requests per`,
-      'second, because with less traffic a single error gives a high ratio.',
-    ],
-    expr: promql`
-      sum without (name, member, code) (${frontendHttpResponsesRate5m}{code="5xx"})
-      / (sum without (name, member, code) (${frontendHttpResponsesRate5m}) > ${minRequests}) > ${maxErrors}
-    `,
     for: ['5m', 'ignores the deployment of a new version'],
     thingLabels: ['project', 'proxy'],
-    reports: findingsOfChecks('HaproxyNoServers'),
-    coveredBy: 'HaproxyNoServers',
-    summary: template`{{ $value | humanizePercentage }} of the responses of {{ $labels.proxy }} are errors${projectSuffix}`,
-    description: template`
-      More than ${inPercent(maxErrors)} of the responses of the frontend {{ $labels.proxy }} have a 5xx status. HAProxy itself returns 503
-      if no server is available, and 504 after a timeout. Other errors come from the servers; see their logs.
-    `,
     dashboard: ['rackwatch-haproxy', '5xx rate'],
   },
 });
@@ -232,19 +221,34 @@ const maxQueued = countLimit(0, 'Maximum number of requests that wait for a serv
 
 const haproxyQueue = defineFault({
   name: 'HaproxyQueue',
+  action: 'Look for slow or missing servers of the backend(s) NAME',
   limit: maxQueued,
+  delays: [untilItsAlert],
+  metrics: ['haproxy_backend_current_queue'],
+  check: measuredCheck({
+    part: 'services',
+    source: haproxyFacts,
+    metrics: ['haproxy_backend_current_queue'],
+    labels: ['project', 'proxy', 'name'],
+    find(series, { limits }) {
+      const queues = series.filter(({ value }) => value > limits.of(maxQueued));
+      return groupSeries(queues, 'project', 'proxy').map(([{ labels, value }]) => ({
+        state: 'degraded',
+        thing: thingOf('program', 'HAProxy', 'queue', labels.project, labels.proxy),
+        name: labels.proxy,
+        labels: { project: labels.project, proxy: labels.proxy },
+        value,
+        text: `requests to the backend ${labels.proxy} wait for a server`,
+        hint: 'All its servers have reached maxconn, so users notice a delay',
+      }));
+    },
+  }),
   alert: {
-    file: 'haproxy',
+    group: 'haproxy',
     component: 'services',
     severity: 'warning',
-    comment: ['Aggregated over load balancers, which have the same servers.'],
-    expr: promql`max without (name, member) (${held('haproxy_backend_current_queue')}) > ${maxQueued}`,
     for: ['5m', 'ignores a short peak of requests'],
-    summary: template`Requests to {{ $labels.proxy }} wait for a server${projectSuffix}`,
-    description: template`
-      All servers of the backend {{ $labels.proxy }} have reached maxconn, so {{ $value }} more requests wait at the
-      load balancer. Users notice the delay. The usual cause is slow or missing servers, not more users.
-    `,
+    thingLabels: ['project', 'proxy'],
     dashboard: ['rackwatch-haproxy', 'Queued requests'],
   },
 });

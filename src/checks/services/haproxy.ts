@@ -5,9 +5,8 @@ import type { CheckInput, Find } from '../framework/check.ts';
 import { defineFault, type FaultDefinition, findingsOfCheck, mutedWithMember } from '../framework/definition.ts';
 import { ifItRepeats } from '../framework/delay-rules.ts';
 import { type Fault, plural } from '../framework/finding.ts';
+import type { Limits } from '../framework/limit.ts';
 import { countLimit, ratioLimit } from '../framework/limit.ts';
-import { heldForeign } from '../framework/recordings.ts';
-import { type Limits, promql, template } from '../framework/template.ts';
 import { checkControlChannel, isOfOneProgram, memberAndDependenciesOf } from './programs.ts';
 
 const haproxyDown = defineFault({
@@ -17,7 +16,7 @@ const haproxyDown = defineFault({
   metrics: ['haproxy_up'],
   check: checkControlChannel('HAProxy', haproxyFacts),
   alert: {
-    file: 'haproxy',
+    group: 'haproxy',
     component: 'services',
     severity: 'warning',
     for: ['2m', 'longer than a restart, or the start of a container that was moved'],
@@ -26,12 +25,6 @@ const haproxyDown = defineFault({
     otherLabels: ['member'],
     isAboutReach: true,
     firesFor: findingsOfCheck('HaproxyDown', isOfOneProgram),
-    summary: 'HAProxy in {{ $labels.name }} does not answer',
-    description: template`
-      {{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but HAProxy in it does not respond at its
-      socket. Clients of this load balancer get no response. Run systemctl status haproxy in the instance, and withdraw
-      its address until it works.
-    `,
     dashboard: ['rackwatch-haproxy', 'Load balancers'],
   },
 });
@@ -57,16 +50,11 @@ const haproxyFrontendStopped = defineFault({
     find: forEachBalancer(findStoppedFrontends),
   },
   alert: {
-    file: 'haproxy',
+    group: 'haproxy',
     component: 'services',
     severity: 'warning',
     for: ['10m', 'an operator may stop a frontend briefly to move its clients'],
     labels: mutedWithMember,
-    summary: 'A frontend is stopped: {{ $labels.name }}',
-    description: template`
-      HAProxy rejects all clients of this frontend, although its servers may work. It was disabled at the socket of
-      HAProxy. If it is paused, the command enable frontend NAME enables it again. If it is stopped, reload HAProxy.
-    `,
     dashboard: ['rackwatch-haproxy', 'Faults'],
   },
 });
@@ -128,22 +116,12 @@ const haproxySessionsNearLimit = defineFault({
     ),
   },
   alert: {
-    file: 'haproxy',
+    group: 'haproxy',
     component: 'services',
     severity: 'warning',
-    expr: promql`
-      ${heldForeign('haproxy_frontend_current_sessions')} / (${heldForeign('haproxy_frontend_limit_sessions')} > 0) > ${maxSessionsUsed}
-      or ${heldForeign('haproxy_process_current_connections')} / (${heldForeign('haproxy_process_max_connections')} > 0) > ${maxSessionsUsed}
-    `,
     for: ['5m', 'ignores a short peak of requests'],
     thingLabels: ['project', 'name', 'proxy'],
     otherLabels: ['member'],
-    summary:
-      '{{ with $labels.proxy }}{{ . }}{{ else }}HAProxy{{ end }}{{ with $labels.name }} in {{ . }}{{ end }} uses {{ $value | humanizePercentage }} of its allowed sessions',
-    description: template`
-      When {{ with $labels.proxy }}the frontend {{ . }}{{ else }}HAProxy{{ end }} reaches its limit, it accepts no more
-      connections, and clients hang. Increase maxconn if there is enough memory, or find the clients with many sessions.
-    `,
     dashboard: ['rackwatch-haproxy', 'Sessions'],
   },
 });
@@ -160,17 +138,12 @@ const haproxyReloadFailed = defineFault({
     }),
   },
   alert: {
-    file: 'haproxy',
+    group: 'haproxy',
     component: 'services',
     severity: 'warning',
     for: ['2m', 'ignores a mistake that is corrected immediately'],
     thingLabels: ['project', 'name'],
     otherLabels: ['member'],
-    summary: 'HAProxy in {{ $labels.name }} rejects its new configuration',
-    description: template`
-      The last reload of HAProxy in {{ $labels.name }} has failed. It keeps its previous configuration, and would not
-      start after a reboot. Run haproxy -c -f /etc/haproxy/haproxy.cfg in the instance to find the mistake.
-    `,
     dashboard: ['rackwatch-haproxy', 'Failed reloads'],
   },
 });
@@ -191,16 +164,11 @@ const haproxyOldWorkers = defineFault({
     }),
   },
   alert: {
-    file: 'haproxy',
+    group: 'haproxy',
     component: 'services',
     severity: 'info',
     for: ['60m', 'old workers exit when their clients disconnect'],
     labels: mutedWithMember,
-    summary: 'HAProxy has many old workers: {{ $labels.name }}',
-    description: template`
-      Each reload leaves a worker that serves its old connections with the old configuration, and keeps its memory. Set
-      hard-stop-after in the section global, or reload less often.
-    `,
     dashboard: ['rackwatch-haproxy', 'Faults'],
   },
 });

@@ -9,9 +9,8 @@ import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { type BackendFacts, type OvnFacts, ovnFacts, type VirtualServiceFacts } from '../../sources/ovn/facts.ts';
 import { servedBy } from '../framework/affected-instances.ts';
 import { allOf, forEachTarget } from '../framework/check.ts';
-import { defineFault, type FaultDefinition, mutedInMaintenance, networkName } from '../framework/definition.ts';
+import { defineFault, type FaultDefinition, mutedInMaintenance } from '../framework/definition.ts';
 import { afterAChange } from '../framework/delay-rules.ts';
-import { delay, template } from '../framework/template.ts';
 import { findListedBackends, findListedOutages } from './listed-backends.ts';
 import { dependenciesOf } from './programs.ts';
 
@@ -71,18 +70,12 @@ const ovnLoadBalancerDown = defineFault({
     ),
   },
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'critical',
     for: ['3m', 'backends that are moved one after the other may all be down for a minute or two'],
     thingLabels: ['vip', 'protocol'],
     otherLabels: ['network', 'project'],
-    summary: 'No backend of {{ $labels.vip }} responds',
-    description: template`
-      The health checks of all backends of the load balancer at {{ $labels.vip }}/{{ $labels.protocol }} on
-      ${networkName} have failed for ${delay}, and clients cannot connect. Check the service in one of its instances,
-      then the health check itself.
-    `,
     dashboard: ['rackwatch-network', 'Backends up'],
   },
 });
@@ -132,19 +125,13 @@ const ovnBackendDown = defineFault({
     ),
   },
   alert: {
-    file: 'ovn',
+    group: 'ovn',
     component: 'ovn',
     severity: 'warning',
     for: ['5m', 'ignores the restart of a backend'],
     labels: mutedInMaintenance,
     thingLabels: ['network', 'backend', 'protocol'],
     otherLabels: ['state', 'absent', 'project', 'vip'],
-    summary: template`Backend {{ $labels.backend }} on ${networkName} is {{ $labels.state }}`,
-    description: template`
-      The health check of the load balancer has reported {{ $labels.backend }}/{{ $labels.protocol }} on ${networkName}
-      as {{ $labels.state }} for ${delay}. The other backends take over its requests. Check the service in this
-      instance.
-    `,
     dashboard: ['rackwatch-network', 'Backends down'],
   },
 });

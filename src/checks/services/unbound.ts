@@ -1,17 +1,14 @@
+import { percent } from '../../engine/units.ts';
+import { thingId } from '../../model/things.ts';
+import { programThing } from '../../model/things-of-facts.ts';
 import { unboundFacts } from '../../sources/unbound/facts.ts';
-import {
-  defineFault,
-  type FaultDefinition,
-  findingsOfCheck,
-  findingsOfChecks,
-  mutedWithMember,
-} from '../framework/definition.ts';
-import { ifItRepeats } from '../framework/delay-rules.ts';
+import { defineFault, type FaultDefinition, findingsOfCheck, mutedWithMember } from '../framework/definition.ts';
+import { ifItRepeats, untilItsAlert } from '../framework/delay-rules.ts';
+import type { Fault } from '../framework/finding.ts';
 import { countLimit, ratioLimit } from '../framework/limit.ts';
-import { held, heldAs, recorded } from '../framework/recordings.ts';
-import { cluster, promql, template } from '../framework/template.ts';
+import { groupSeries, measuredCheck, totalRateOf } from '../framework/measured.ts';
 import { dnsIdsOf } from './dns-servers.ts';
-import { checkControlChannel, isOfOneProgram } from './programs.ts';
+import { checkControlChannel, isOfOneProgram, memberAndDependenciesOf } from './programs.ts';
 
 const unboundDown = defineFault({
   name: 'UnboundDown',
@@ -20,7 +17,7 @@ const unboundDown = defineFault({
   metrics: ['unbound_up'],
   check: checkControlChannel('unbound', unboundFacts, dnsIdsOf),
   alert: {
-    file: 'unbound',
+    group: 'unbound',
     component: 'services',
     severity: 'warning',
     for: ['2m', 'longer than a restart, or the start of a container that was moved'],
@@ -29,49 +26,53 @@ const unboundDown = defineFault({
     otherLabels: ['member'],
     isAboutReach: true,
     firesFor: findingsOfCheck('UnboundDown', isOfOneProgram),
-    summary: 'unbound in {{ $labels.name }} does not answer its control channel',
-    description: template`
-      {{ $labels.name }}{{ with $labels.member }} on {{ . }}{{ end }} runs, but unbound in it has stopped or hangs. If
-      its control channel hangs, it does not answer DNS queries either. unbound-control status in the instance shows
-      whether it has stopped or hangs.
-    `,
     dashboard: ['rackwatch-dns', 'Servers'],
   },
 });
 
-const unboundQueriesDroppedRate5m = recorded(
-  'unbound:queries_dropped:rate5m',
-  promql`
-    rate(unbound_request_list_exceeded_total[5m]) > 0
-    or rate(unbound_request_list_overwritten_total[5m]) > 0
-    or rate(unbound_queries_discard_timeout_total[5m]) > 0
-    or rate(unbound_queries_wait_limit_total[5m]) > 0
-    or rate(unbound_queries_replyaddr_limit_total[5m]) > 0
-    or rate(unbound_queries_ip_ratelimited_total[5m]) > 0
-    or rate(unbound_queries_timed_out_total[5m]) > 0
-  `,
-);
+/** A resolver that cannot reach other servers also drops queries, and answers with SERVFAIL. */
+const resolverFields = ({ member, name, project }: Readonly<Record<'project' | 'name' | 'member', string>>) => ({
+  state: 'degraded' as const,
+  thing: programThing('unbound', { project, name }),
+  name: `unbound in ${name}`,
+  labels: { project, name },
+  possibleCauses: [thingId('dns', 'resolver', project, name)],
+  ...memberAndDependenciesOf({ member, name, project }),
+});
 
-const unboundDropped = heldAs('unbound_dropped', unboundQueriesDroppedRate5m);
+const dropCounters = [
+  'unbound_request_list_exceeded_total',
+  'unbound_request_list_overwritten_total',
+  'unbound_queries_discard_timeout_total',
+  'unbound_queries_wait_limit_total',
+  'unbound_queries_replyaddr_limit_total',
+  'unbound_queries_ip_ratelimited_total',
+  'unbound_queries_timed_out_total',
+];
 
 const unboundQueriesDropped = defineFault({
   name: 'UnboundQueriesDropped',
+  action: 'Check the internet access and the limits of NAME',
+  delays: [untilItsAlert],
+  metrics: dropCounters,
+  check: measuredCheck({
+    part: 'services',
+    source: unboundFacts,
+    metrics: dropCounters,
+    labels: ['project', 'name', 'member', 'thread'],
+    windowMinutes: 5,
+    find: (series) =>
+      groupSeries(series, 'project', 'name')
+        .filter((own) => totalRateOf(own) > 0)
+        .map(([{ labels }]) => ({ ...resolverFields(labels), text: `unbound in ${labels.name} drops queries` })),
+  }),
   alert: {
-    file: 'unbound',
+    group: 'unbound',
     component: 'services',
     severity: 'warning',
-    comment: ['Aggregated over threads, because each has its own request list.'],
-    expr: promql`
-      max without (thread) (${unboundDropped}) > 0 and on (${cluster}, project, name) ${held('unbound_up')} == 1
-    `,
     for: ['5m', 'ignores the peak after a restart with an empty cache'],
     thingLabels: ['project', 'name'],
-    reports: findingsOfChecks('DnsRecursionFailing'),
-    summary: 'unbound in {{ $labels.name }} drops queries',
-    description: template`
-      Its request list is full, or queries exceed a limit, so some clients of {{ $labels.name }} get no response.
-      Usually, the servers that it queries are slow or unreachable. Otherwise, its limits are too low for its load.
-    `,
+    otherLabels: ['member'],
     dashboard: ['rackwatch-dns', 'Dropped queries'],
   },
 });
@@ -80,33 +81,38 @@ const maxFailures = ratioLimit(0.1, 'Responses of unbound with SERVFAIL, as a ra
 
 const minQueries = countLimit(0.2, 'Queries per second below which these failures are ignored.');
 
-const answerRates = heldAs('unbound_answers', 'rate(unbound_answer_rcodes_total[10m]) and unbound_answer_rcodes_total');
-
 const unboundServfail = defineFault({
   name: 'UnboundServfail',
+  action: 'Check the internet access of NAME, and look for invalid signatures',
+  stableText: 'many responses of NAME are failures',
   subject: 'error rates of services',
   limit: maxFailures,
   otherLimits: { min_rate: minQueries },
+  delays: [untilItsAlert],
+  metrics: ['unbound_answer_rcodes_total'],
+  check: measuredCheck({
+    part: 'services',
+    source: unboundFacts,
+    metrics: ['unbound_answer_rcodes_total'],
+    labels: ['project', 'name', 'member', 'rcode'],
+    windowMinutes: 10,
+    find: (series, { limits }) =>
+      groupSeries(series, 'project', 'name').flatMap((own): Fault | [] => {
+        const total = totalRateOf(own);
+        const ratio = totalRateOf(own.filter(({ labels }) => labels.rcode === 'SERVFAIL')) / total;
+        // With few queries, a single failure would give a high ratio.
+        if (total <= limits.of(minQueries) || ratio <= limits.of(maxFailures)) return [];
+        const fields = resolverFields(own[0].labels);
+        return { ...fields, value: ratio, text: `${percent(ratio)} of the responses of ${fields.name} are failures` };
+      }),
+  }),
   alert: {
-    file: 'unbound',
+    group: 'unbound',
     component: 'services',
     severity: 'warning',
-    comment: [
-      template`Aggregated over response codes, for the ratio. Requires ${minQueries} queries per second, because with fewer, a single`,
-      'failure gives a high ratio.',
-    ],
-    expr: promql`
-      sum without (rcode) (${answerRates}{rcode="SERVFAIL"})
-      / (sum without (rcode) (${answerRates}) > ${minQueries}) > ${maxFailures}
-    `,
     for: ['10m', 'clients may repeat queries for one broken domain'],
     thingLabels: ['project', 'name'],
-    reports: findingsOfChecks('DnsRecursionFailing'),
-    summary: '{{ $value | humanizePercentage }} of the responses of unbound in {{ $labels.name }} are failures',
-    description: template`
-      {{ $labels.name }} answers with SERVFAIL, because other servers do not respond, or signatures are invalid.
-      unbound_answers_bogus counts the latter. If it does not increase, check the external connection of the instance.
-    `,
+    otherLabels: ['member'],
     dashboard: ['rackwatch-dns', 'SERVFAIL rate'],
   },
 });

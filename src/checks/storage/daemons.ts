@@ -9,7 +9,6 @@ import { defineFault, type FaultDefinition, mutedWithMember } from '../framework
 import { ifItIsStuck, ifItRepeats } from '../framework/delay-rules.ts';
 import { dependingOn, enumerate, type Fault, ofMember } from '../framework/finding.ts';
 import { awaitedIf } from '../framework/missing-input.ts';
-import { delay, template } from '../framework/template.ts';
 import { duringAnOutage, evenIfStale, ifFresh } from './freshness.ts';
 
 const cephQuorumLost = defineFault({
@@ -26,17 +25,12 @@ const cephQuorumLost = defineFault({
     find: evenIfStale(findLostQuorum),
   },
   alert: {
-    file: 'ceph',
+    group: 'ceph',
     component: 'ceph',
     severity: 'critical',
     for: ['1m', 'monitors elect a new quorum within seconds'],
     thingLabels: [],
     isAboutReach: true,
-    summary: 'Ceph has no quorum',
-    description: template`
-      No majority of the monitors responds, or they do not agree. Clients hang as soon as they need a monitor, and with
-      them every instance on Ceph. Start the monitors that are down.
-    `,
     dashboard: ['rackwatch-storage', 'Quorum'],
   },
 });
@@ -87,18 +81,12 @@ const cephDataStale = defineFault({
     find: evenIfStale(findStaleData),
   },
   alert: {
-    file: 'ceph',
+    group: 'ceph',
     component: 'ceph',
     severity: 'warning',
     for: ['5m', 'a failover of the manager takes half a minute to a minute'],
     thingLabels: [],
     isAboutReach: true,
-    summary: 'The managers of Ceph report no current state',
-    description: template`
-      The data about Ceph has been out of date for ${delay}, so other alerts about Ceph may be missing. Inactive
-      placement groups can block a manager. Run ceph health detail first, and start OSDs that are down. Only restart a
-      manager if the storage works.
-    `,
     dashboard: ['rackwatch-storage', 'Manager data'],
   },
 });
@@ -146,7 +134,7 @@ const cephMonitorDown = defineFault({
     find: evenIfStale(findDownMonitors),
   },
   alert: {
-    file: 'ceph',
+    group: 'ceph',
     component: 'ceph',
     severity: 'warning',
     for: ['5m', 'a monitor that restarts is back within seconds'],
@@ -154,11 +142,6 @@ const cephMonitorDown = defineFault({
     thingLabels: ['mon'],
     otherLabels: ['member'],
     isAboutReach: true,
-    summary: 'Monitor {{ $labels.mon }} is down',
-    description: template`
-      The monitor {{ $labels.mon }} has been out of the quorum or unreachable for ${delay}. With three monitors, the
-      next failure ends the quorum. Check that the monitor runs, and that its disk has free space.
-    `,
     dashboard: ['rackwatch-storage', 'Monitors'],
   },
 });
@@ -195,16 +178,11 @@ const cephFilesystemDown = defineFault({
     find: ifFresh(findUnservedFilesystems),
   },
   alert: {
-    file: 'ceph',
+    group: 'ceph',
     component: 'ceph',
     severity: 'critical',
     for: ['3m', 'a standby takes over after 15 seconds and replays its journal'],
     thingLabels: ['filesystem'],
-    summary: 'No MDS serves the file system {{ $labels.filesystem }}',
-    description: template`
-      No MDS has a rank of {{ $labels.filesystem }}, and all its clients hang. ceph fs status shows the state of each
-      MDS. Start an MDS daemon on a member.
-    `,
     dashboard: ['rackwatch-storage', 'File systems'],
   },
 });
@@ -264,16 +242,11 @@ const cephManagersConflict = defineFault({
     ),
   },
   alert: {
-    file: 'ceph',
+    group: 'ceph',
     component: 'ceph',
     severity: 'warning',
     for: ['10m', 'a failover takes less time'],
     labels: mutedWithMember,
-    summary: '{{ $labels.name }}: managers and monitors report different states',
-    description: template`
-      Several managers claim to be active, the monitors report another active manager than the one that responds, or
-      rackwatch cannot reach the monitors. Compare ceph mgr stat with the overview of rackwatch.
-    `,
     dashboard: ['rackwatch-storage', 'Faults'],
   },
 });

@@ -10,7 +10,6 @@ import type { CheckContext } from '../framework/check.ts';
 import { defineFault, mutedWithMember } from '../framework/definition.ts';
 import type { Fault } from '../framework/finding.ts';
 import { ofMember } from '../framework/finding.ts';
-import { template } from '../framework/template.ts';
 
 /** An MDS evicts a client after five minutes of silence (`session_autoclose`). */
 const SILENCE_MS = 300_000;
@@ -65,16 +64,11 @@ export const cephClientEvicted = defineFault({
   action: 'Mount CephFS again',
   check: { part: 'storage', find: findEvictedClients },
   alert: {
-    file: 'ceph',
+    group: 'ceph',
     component: 'ceph',
     severity: 'warning',
     for: ['2m', 'a server that has failed is reported first'],
     labels: mutedWithMember,
-    summary: 'Ceph has evicted a CephFS client on {{ $labels.name }}',
-    description: template`
-      A mount of CephFS on {{ $labels.name }} fails until it is mounted again, although Ceph is healthy. Restart the
-      instances that use it there.
-    `,
     dashboard: ['rackwatch-storage', 'Faults'],
   },
 });

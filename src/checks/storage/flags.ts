@@ -1,12 +1,12 @@
 import { thingId, thingOf } from '../../model/things.ts';
 import type { CephFacts } from '../../sources/ceph/facts.ts';
+import { cephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../framework/check.ts';
+import { forEachTarget } from '../framework/check.ts';
 import { countsOf } from '../framework/counts.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../framework/definition.ts';
 import type { Fault } from '../framework/finding.ts';
 import { oneOf } from '../framework/pattern.ts';
-import { held } from '../framework/recordings.ts';
-import { delay, promql, template } from '../framework/template.ts';
 import { serversInMaintenance } from '../members/worst-fault.ts';
 import { duringAnOutage, ifFresh } from './freshness.ts';
 import { cephWrites } from './stalled.ts';
@@ -55,8 +55,6 @@ function inferPause(
   return [{ state: 'broken', thing, name: 'pause', text, brief, affectsAll: true, cuts: 'cephPool' }];
 }
 
-const flagSet = held('rackwatch_ceph_flag_set');
-
 const cephPaused = defineFault({
   name: 'CephPaused',
   action: 'Unpause Ceph',
@@ -68,16 +66,11 @@ const cephPaused = defineFault({
     find: ifFresh((ceph, input) => [...findPausingFlags(ceph, input), ...inferPause(ceph, input)]),
   },
   alert: {
-    file: 'ceph',
+    group: 'ceph',
     component: 'ceph',
     severity: 'critical',
     for: ['2m', 'time to correct a mistake'],
     thingLabels: [],
-    summary: 'Ceph is paused',
-    description: template`
-      Reads, writes or both have been paused for ${delay}, so every instance on Ceph hangs. Unless the cluster is being
-      shut down, run ceph osd unpause. ceph osd dump | grep flags shows the flags.
-    `,
     dashboard: ['rackwatch-storage', 'Flags'],
   },
 });
@@ -112,34 +105,41 @@ const cephFlagLeftSet = defineFault({
     find: ifFresh(findOtherFlags),
   },
   alert: {
-    file: 'ceph',
+    group: 'ceph',
     component: 'ceph',
     severity: 'warning',
     for: ['1h', 'work on an OSD takes less time'],
     labels: mutedInMaintenance,
     thingLabels: ['flag'],
-    summary: 'The flag {{ $labels.flag }} is set in Ceph',
-    description: template`
-      {{ $labels.flag }} has been set for ${delay}, and no member is in maintenance. Ceph does not recover after the
-      next failure. If nobody is working on it, run ceph osd unset {{ $labels.flag }}.
-    `,
     dashboard: ['rackwatch-storage', 'Flags'],
   },
 });
 
 const cephScrubDisabled = defineFault({
   name: 'CephScrubDisabled',
+  action: 'Unset the flag(s) NAME',
+  metrics: ['rackwatch_ceph_flag_set'],
+  check: {
+    part: 'storage',
+    find: forEachTarget(cephFacts, ({ health }, { target }) =>
+      (health?.flags ?? [])
+        .filter((flag) => flag === 'noscrub' || flag === 'nodeep_scrub')
+        .map((flag) => ({
+          state: 'info',
+          thing: thingOf('ceph', target, flag),
+          name: flag,
+          labels: { flag },
+          text: `scrubs of Ceph are disabled by the flag ${flag}`,
+          hint: 'Only scrubs detect damaged copies',
+        })),
+    ),
+  },
   alert: {
-    file: 'ceph',
+    group: 'ceph',
     component: 'ceph',
     severity: 'info',
-    expr: promql`${flagSet}{flag=~"noscrub|nodeep_scrub"} == 1`,
     for: ['1d', 'scrubs are paused for a night of backups, but not for longer'],
-    summary: template`Scrubs of Ceph have been disabled for ${delay} ({{ $labels.flag }})`,
-    description: template`
-      {{ $labels.flag }} has been set for ${delay}. Only scrubs detect damaged copies. Run ceph osd unset
-      {{ $labels.flag }}; in commands, nodeep_scrub is written nodeep-scrub.
-    `,
+    thingLabels: ['flag'],
     dashboard: ['rackwatch-storage', 'Flags'],
   },
 });

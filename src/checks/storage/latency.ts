@@ -1,13 +1,17 @@
+import type { FactsView } from '../../engine/insight.ts';
+import { currentList } from '../../model/known-list.ts';
 import { mayHoldData } from '../../model/storage/ceph-layout.ts';
 import type { Thing } from '../../model/things.ts';
 import { opaqueThing, thingId, thingOf } from '../../model/things.ts';
 import type { CephFacts } from '../../sources/ceph/facts.ts';
-import type { TargetInput } from '../framework/check.ts';
+import { cephFacts } from '../../sources/ceph/facts.ts';
+import type { CheckContext, TargetInput } from '../framework/check.ts';
 import { defineFault, type FaultDefinition } from '../framework/definition.ts';
+import { untilItsAlert } from '../framework/delay-rules.ts';
 import { type Fault, plural } from '../framework/finding.ts';
-import { amountLimit, inWords } from '../framework/limit.ts';
-import { heldAs, recorded } from '../framework/recordings.ts';
-import { cluster, delay, promql, template } from '../framework/template.ts';
+import { amountLimit } from '../framework/limit.ts';
+import { groupSeries, type Measured, measuredCheck, roughly } from '../framework/measured.ts';
+import { medianOf, rateOf } from '../framework/readings.ts';
 import { listAffectedPools } from './affected-clients.ts';
 import { duringAnOutage, ifFresh } from './freshness.ts';
 import { identifyOsd } from './osd-work.ts';
@@ -24,21 +28,12 @@ const cephSlowOps = defineFault({
     find: ifFresh(findSlowOps),
   },
   alert: {
-    file: 'ceph',
+    group: 'ceph',
     component: 'ceph',
     severity: 'warning',
     for: ['5m', 'peering after a reboot slows some operations down for a minute'],
     thingLabels: ['daemon'],
     otherLabels: ['member'],
-    summary: '{{ $labels.daemon }} on {{ $labels.member }} has {{ $value }} slow operations',
-    description: template`
-      {{ $labels.daemon }} has reported slow operations for ${delay} ({{ $value }} now), which take over 30 s. Disks of
-      instances hang.
-      ceph daemon {{ $labels.daemon }} dump_ops_in_flight on {{ $labels.member }} shows what they wait for.
-      {{- with printf "max by (affected, name) (last_over_time(rackwatch_finding_affects_info{${cluster}=%q, check='CephSlowOps', thing=%q}[5m]))" $labels.${cluster} $labels.daemon | query | sortByLabel "affected" }}
-      Possibly affected:{{ range $index, $one := . }}{{ if lt $index 10 }}{{ if $index }},{{ end }}
-      {{ .Labels.name }}{{ end }}{{ end }}{{ if gt (len .) 10 }} and others in rackwatch{{ end }}.{{ end }}
-    `,
     dashboard: ['rackwatch-storage', 'Daemons with slow operations'],
   },
 });
@@ -72,63 +67,77 @@ const slowLatency = amountLimit(0.01, 'Latency of an OSD below which it never co
 
 const slowFactor = amountLimit(5, 'Latency of a slow OSD, as a multiple of the median of its device class.');
 
-const typicalLatency = recorded(
-  'osd:rackwatch_ceph_latency_seconds:typical',
-  promql`
-    label_replace(max without (instance, replica, job) (quantile_over_time(0.5, rackwatch_ceph_osd_commit_latency_seconds[4m])) > 0, "operation", "write", "", "")
-    or max without (instance, replica, job) (
-      rate(rackwatch_ceph_osd_operation_latency_seconds_sum{operation="read"}[4m30s])
-      / (rate(rackwatch_ceph_osd_operation_latency_seconds_count{operation="read"}[4m30s]) > 0.1)
-    )
-  `,
-  [
-    'For writes, the median commit latency of each OSD over four minutes. Idle OSDs report 0 and are omitted. For',
-    'reads, the mean latency, if performance counters are available.',
-  ],
-);
+const COMMIT_LATENCY = 'rackwatch_ceph_osd_commit_latency_seconds';
+const OPERATIONS = 'rackwatch_ceph_osd_operation_latency_seconds';
 
-const osdLatency = heldAs(
-  'ceph_osd_latency',
-  promql`
-    ${typicalLatency}
-    and on (${cluster}, osd) (rackwatch_ceph_osd_commit_latency_seconds or rackwatch_ceph_osd_operation_latency_seconds_count)
-  `,
-);
+/** Fewer reads per second give no meaningful mean. */
+const MIN_READ_RATE = 0.1;
 
-const classLatency = recorded(
-  'device_class:rackwatch_ceph_latency_seconds:typical',
-  promql`
-    quantile by (${cluster}, device_class, operation) (0.5, ${osdLatency})
-    and count by (${cluster}, device_class, operation) (${osdLatency}) > 2
-    or min by (${cluster}, device_class, operation) (${osdLatency})
-  `,
-);
+type OsdSeries = Measured<'osd' | 'member' | 'device_class' | 'operation'>;
+
+/** For writes the median commit latency, and for reads the mean from the performance counters. 0 for an idle OSD. */
+function latencyOf(series: readonly OsdSeries[]): number {
+  const readingsOf = (name: string) => series.find(({ metric }) => metric === name)?.readings;
+  const commits = readingsOf(COMMIT_LATENCY);
+  if (commits) return medianOf(commits.map(({ value }) => value));
+  const reads = rateOf(readingsOf(`${OPERATIONS}_count`));
+  return reads > MIN_READ_RATE ? rateOf(readingsOf(`${OPERATIONS}_sum`)) / reads : 0;
+}
+
+/** One slow disk slows all its placement groups down. */
+function findSlowOsds(series: readonly OsdSeries[], { facts, limits }: CheckContext): readonly Fault[] {
+  return groupSeries(series, 'device_class', 'operation').flatMap((ofClass) => {
+    const busy = groupSeries(ofClass, 'osd')
+      .map((own) => ({ id: own[0].labels.osd, member: own[0].labels.member, seconds: latencyOf(own) }))
+      .filter(({ seconds }) => seconds > 0);
+    const all = busy.map(({ seconds }) => seconds);
+    // Of two OSDs, the slow one would raise the median too much.
+    const typical = all.length > 2 ? medianOf(all) : Math.min(...all);
+    const limit = Math.max(limits.of(slowLatency), limits.of(slowFactor) * typical);
+    return busy.filter(({ seconds }) => seconds > limit).map((osd) => describeSlowOsd(osd, facts));
+  });
+}
+
+function describeSlowOsd(slow: { id: string; member: string; seconds: number }, facts: FactsView): Fault {
+  const identity = identifyOsd(slow);
+  const osd = currentList(facts, cephFacts, 'osds').find(({ id }) => id === slow.id);
+  const pools = currentList(facts, cephFacts, 'pools').filter((pool) => osd && mayHoldData(pool, osd));
+  return {
+    ...identity,
+    ...listAffectedPools(facts, namesOf(pools)),
+    state: 'degraded',
+    value: slow.seconds,
+    text: `${identity.name} is slow: ${roughly(1000 * slow.seconds)} ms per operation`,
+    plural: 'OSDs are slow',
+    possibleCauses: [identity.thing.id],
+  };
+}
 
 const cephOsdSlow = defineFault({
   name: 'CephOsdSlow',
+  action: 'Check the disk(s) of NAME',
+  stableText: 'NAME is slow',
   subject: 'slow OSDs',
   limit: slowLatency,
   otherLimits: { factor: slowFactor },
+  delays: [untilItsAlert],
+  metrics: [COMMIT_LATENCY],
+  check: measuredCheck({
+    part: 'storage',
+    source: cephFacts,
+    metrics: [COMMIT_LATENCY, `${OPERATIONS}_sum`, `${OPERATIONS}_count`],
+    labels: ['osd', 'member', 'device_class', 'operation'],
+    windowMinutes: 4,
+    isNeeded: ([, , , operation]) => operation === '' || operation === 'read',
+    find: findSlowOsds,
+  }),
   alert: {
-    file: 'ceph',
+    group: 'ceph',
     component: 'ceph',
     severity: 'warning',
-    comment: [
-      'A disk with five times the median latency of its class slows all its placement groups down. Any latency',
-      'below 10 ms is fine. Idle OSDs report 0 and are ignored. The latency of reads comes from the performance',
-      'counters. A class with two OSDs uses the faster one instead of the median. Aggregated over reads and writes.',
-    ],
-    expr: promql`max without (operation) (${osdLatency} > ${slowLatency} and on (${cluster}, osd, operation) ${osdLatency} > on (${cluster}, device_class, operation) group_left () ${slowFactor} * ${classLatency})`,
     for: ['5m', 'a compaction slows an OSD down for a minute or two'],
-    summary: 'OSD {{ $labels.osd }} on {{ $labels.member }} is slow: {{ $value | humanizeDuration }} per operation',
-    description: template`
-      OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} takes {{ $value | humanizeDuration }}
-      for an operation, over ${inWords(slowFactor, 'time')} the median of its class.
-      {{- with printf "count by (pool) (last_over_time(rackwatch_ceph_pool_pgs{${cluster}=%q}[5m]) unless on (pool) last_over_time(rackwatch_ceph_pool_layout_info{${cluster}=%q, device_class!~%q}[5m]))" $labels.${cluster} $labels.${cluster} (printf "|%s" $labels.device_class) | query | sortByLabel "pool" }}
-      Possibly affected pools:{{ range $index, $pool := . }}{{ if $index }},{{ end }}
-      {{ .Labels.pool }}{{ end }}.{{ end }}
-      The disk may be failing: smartctl -a, and ceph device ls-by-host {{ $labels.member }}.
-    `,
+    thingLabels: ['osd'],
+    otherLabels: ['member', 'device_class'],
     dashboard: ['rackwatch-storage', 'Commit latency by OSD'],
   },
 });

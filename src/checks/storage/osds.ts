@@ -4,18 +4,11 @@ import { isOsdUp } from '../../model/storage/ceph-layout.ts';
 import { thingId } from '../../model/things.ts';
 import { type CephFacts, type CephOsdFacts, cephFacts } from '../../sources/ceph/facts.ts';
 import type { Find, TargetInput } from '../framework/check.ts';
-import {
-  defineFault,
-  type FaultDefinition,
-  findingsOfChecks,
-  mutedWithMember,
-  type SelectFindings,
-} from '../framework/definition.ts';
+import { defineFault, type FaultDefinition, mutedWithMember, type SelectFindings } from '../framework/definition.ts';
 import type { Fault } from '../framework/finding.ts';
 import { flappingCheck } from '../framework/flapping.ts';
+import type { Limits } from '../framework/limit.ts';
 import { amountLimit, ratioLimit } from '../framework/limit.ts';
-import { delay, type Limits, template } from '../framework/template.ts';
-import { eachDrive, serialAndBay } from '../hardware/drive-texts.ts';
 import { driveCausesOf } from '../hardware/drives.ts';
 import { previousCauseOf } from '../members/earlier-faults.ts';
 import { serversInMaintenance } from '../members/worst-fault.ts';
@@ -59,7 +52,7 @@ const cephOsdDown = defineFault({
     },
   },
   alert: {
-    file: 'ceph',
+    group: 'ceph',
     component: 'ceph',
     severity: 'warning',
     for: ['5m', 'an OSD restarts within one or two minutes'],
@@ -67,12 +60,6 @@ const cephOsdDown = defineFault({
     thingLabels: ['osd'],
     otherLabels: ['member', 'device_class'],
     firesFor: downOsds,
-    summary: template`OSD {{ $labels.osd }}{{ with $labels.device_class }} ({{ . }}){{ end }}{{ with $labels.member }} on {{ . }}{{ end }} is down${eachDrive("daemons=~'(.*,)?osd[.]%s(,.*)?'", '$labels.osd', { count: 3 })}, drive ${serialAndBay()}{{ end }}`,
-    description: template`
-      OSD {{ $labels.osd }}{{ with $labels.member }} on {{ . }}{{ end }} has been down for ${delay}. After ten minutes,
-      Ceph copies its data to other OSDs. The log of the OSD and dmesg on
-      {{ or $labels.member "its host" }} show whether the disk or only the process has failed.
-    `,
     dashboard: ['rackwatch-storage', 'OSDs'],
   },
 });
@@ -126,19 +113,12 @@ const cephOsdFlapping = defineFault({
     },
   }),
   alert: {
-    file: 'ceph',
+    group: 'ceph',
     component: 'ceph',
     severity: 'warning',
     for: ['1m', 'the count already delays the alert'],
     thingLabels: ['osd'],
     otherLabels: ['member', 'device_class'],
-    reports: findingsOfChecks('CephOsdDown'),
-    summary: 'OSD {{ $labels.osd }} on {{ $labels.member }} repeatedly goes down and returns',
-    description: template`
-      OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} has gone down or returned {{ $value }}
-      times within half an hour. Possible causes are a hanging disk, a link with packet loss, or too little memory. Read
-      the log of the OSD and dmesg there. ceph osd out {{ $labels.osd }} removes it from the cluster.
-    `,
     dashboard: ['rackwatch-storage', 'OSDs'],
   },
 });
@@ -175,18 +155,12 @@ const cephOsdFull = defineFault({
     find: forEachOsd((osd, ceph, { limits }) => describeOsdUsage(osd, osdLimits(ceph, limits).full, 'OSDs are full')),
   },
   alert: {
-    file: 'ceph',
+    group: 'ceph',
     component: 'ceph',
     severity: 'critical',
     for: ['5m', 'short, because the remaining space can run out within minutes'],
     thingLabels: ['osd'],
     otherLabels: ['member', 'device_class'],
-    summary: 'OSD {{ $labels.osd }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full',
-    description: template`
-      OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} is {{ $value | humanizePercentage }}
-      full. At 95 %, or a lower configured limit, all its pools stop accepting writes, and all instances on them hang.
-      Delete or move data now.
-    `,
     dashboard: ['rackwatch-storage', 'Usage by OSD'],
   },
 });
@@ -216,18 +190,12 @@ const cephOsdNearlyFull = defineFault({
     ),
   },
   alert: {
-    file: 'ceph',
+    group: 'ceph',
     component: 'ceph',
     severity: 'warning',
     for: ['15m', 'recovery temporarily fills OSDs'],
     thingLabels: ['osd'],
     otherLabels: ['member', 'device_class'],
-    summary: 'OSD {{ $labels.osd }} on {{ $labels.member }} is {{ $value | humanizePercentage }} full',
-    description: template`
-      OSD {{ $labels.osd }} ({{ $labels.device_class }}) on {{ $labels.member }} is {{ $value | humanizePercentage }}
-      full. By default, Ceph moves no data to it at 90 %, and its pools accept no writes at 95 %. ceph osd df tree shows
-      whether only this one or all are full.
-    `,
     dashboard: ['rackwatch-storage', 'Usage by OSD'],
   },
 });

@@ -9,7 +9,6 @@ import type { TargetInput } from '../framework/check.ts';
 import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import { afterAChange, ifItIsStuck } from '../framework/delay-rules.ts';
 import { type Fault, plural } from '../framework/finding.ts';
-import { cluster, delay, template } from '../framework/template.ts';
 import { listAffectedClients, listAffectedPools } from './affected-clients.ts';
 import { duringAnOutage, ifFresh } from './freshness.ts';
 import { forEachPool, namesOf } from './pools.ts';
@@ -37,16 +36,11 @@ const cephObjectsUnfound = defineFault({
     ),
   },
   alert: {
-    file: 'ceph',
+    group: 'ceph',
     component: 'ceph',
     severity: 'critical',
     for: ['5m', 'Ceph searches for copies while an OSD starts'],
     thingLabels: [],
-    summary: 'Ceph cannot find {{ $value }} objects',
-    description: template`
-      No running OSD has a valid copy of {{ $value }} objects, and clients that read them hang. An OSD that is down may
-      have copies, so start all OSDs first. ceph health detail names the placement groups.
-    `,
     dashboard: ['rackwatch-storage', 'Objects'],
   },
 });
@@ -95,21 +89,11 @@ const cephPgsInactive = defineFault({
     find: ifFresh(findInactivePgs),
   },
   alert: {
-    file: 'ceph',
+    group: 'ceph',
     component: 'ceph',
     severity: 'critical',
     for: ['5m', 'placement groups peer for seconds when an OSD stops or starts; a new pool takes a minute'],
     thingLabels: ['pool'],
-    summary:
-      '{{ if $labels.pool }}Pool {{ $labels.pool }}{{ else }}Ceph{{ end }} has placement groups that serve no data',
-    description: template`
-      Placement groups{{ if $labels.pool }} of {{ $labels.pool }}{{ end }} have been inactive for ${delay}. Clients that
-      read or write there hang.
-      ceph health detail names the placement groups, and ceph osd tree down the OSDs to start.
-      {{- with printf "max by (affected, name) (last_over_time(rackwatch_finding_affects_info{${cluster}=%q, check='CephPgsInactive', thing=~%q}[5m]))" $labels.${cluster} (or $labels.pool "ceph.*" | printf "(cephpool[.])?%s") | query | sortByLabel "affected" }}
-      Possibly affected:{{ range $index, $one := . }}{{ if lt $index 10 }}{{ if $index }},{{ end }}
-      {{ .Labels.name }}{{ end }}{{ end }}{{ if gt (len .) 10 }} and others in rackwatch{{ end }}.{{ end }}
-    `,
     dashboard: ['rackwatch-storage', 'PGs by state'],
   },
 });
@@ -192,16 +176,11 @@ const cephPgsInconsistent = defineFault({
     ),
   },
   alert: {
-    file: 'ceph',
+    group: 'ceph',
     component: 'ceph',
     severity: 'warning',
     for: ['15m', 'a repair may already be running'],
     thingLabels: ['pool'],
-    summary: 'Pool {{ $labels.pool }}: copies differ in {{ $value }} placement groups',
-    description: template`
-      A scrub found different copies in {{ $value }} placement groups of {{ $labels.pool }}. rados list-inconsistent-obj
-      PG shows which disk is wrong, and ceph pg repair PG repairs the copies.
-    `,
     dashboard: ['rackwatch-storage', 'PGs by state'],
   },
 });

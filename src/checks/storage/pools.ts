@@ -1,11 +1,14 @@
+import { DAY_MS, HOUR_MS, MINUTE_MS, percent } from '../../engine/units.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import type { CephPoolFacts } from '../../sources/ceph/facts.ts';
-import type { Find, TargetInput } from '../framework/check.ts';
+import { cephFacts } from '../../sources/ceph/facts.ts';
+import type { CheckContext, Find, TargetInput } from '../framework/check.ts';
 import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import type { Fault } from '../framework/finding.ts';
-import { amountLimit, inPercent, inWords, ratioLimit } from '../framework/limit.ts';
-import { fromHistory, held } from '../framework/recordings.ts';
-import { promql, template } from '../framework/template.ts';
+import { plural } from '../framework/finding.ts';
+import { amountLimit, ratioLimit } from '../framework/limit.ts';
+import { type Measured, measuredCheck } from '../framework/measured.ts';
+import { predict, spanMsOf } from '../framework/readings.ts';
 import { duringAnOutage, ifFresh } from './freshness.ts';
 
 /** Ceph itself does not warn before the quota, because `mon_pool_quota_warn_threshold` is 0. */
@@ -45,17 +48,11 @@ const cephPoolNearQuota = defineFault({
     ),
   },
   alert: {
-    file: 'ceph',
+    group: 'ceph',
     component: 'ceph',
     severity: 'warning',
     for: ['5m', 'ignores a large file that is soon deleted'],
     thingLabels: ['pool'],
-    summary: 'Pool {{ $labels.pool }} has used {{ $value | humanizePercentage }} of its quota',
-    description: template`
-      Pool {{ $labels.pool }} has used {{ $value | humanizePercentage }} of its quota for bytes or objects. At 100 %,
-      clients that write there hang. ceph osd pool get-quota {{ $labels.pool }} shows the limits. Increase them, or
-      delete data.
-    `,
     dashboard: ['rackwatch-storage', 'Pools'],
   },
 });
@@ -66,44 +63,56 @@ const predictedDays = amountLimit(14, 'Period of this prediction, in days.');
 
 const minUsed = ratioLimit(0.5, 'Used space of a Ceph pool below which its growth is ignored, as a ratio.');
 
-const poolUsedRatio = held('rackwatch_ceph_pool_used_ratio');
+/** Always contains a nightly backup, even a late one. */
+const RECENT_MS = 26 * HOUR_MS;
 
-const predictedRatio = fromHistory(
-  'pool:rackwatch_ceph_pool_used_ratio:predicted',
-  promql`predict_linear(max without (instance, replica, job) (rackwatch_ceph_pool_used_ratio)[3d:10m], ${predictedDays} * 86400)`,
-);
+const MIN_TREND_MS = 10 * MINUTE_MS;
 
-const lowestRatio = fromHistory(
-  'pool:rackwatch_ceph_pool_used_ratio:min26h',
-  'min without (instance, replica, job) (min_over_time(rackwatch_ceph_pool_used_ratio[26h]))',
-);
+/**
+ * The growth of the last day must also fill the pool, so the fault ends a day after a restore, before its alert fires.
+ * That growth counts from the minimum, because the deletion of old backups would otherwise end the fault.
+ */
+function isFillingUp({ readings = [], value }: Measured<'pool'>, { limits, nowMs }: CheckContext): boolean {
+  if (value <= limits.of(minUsed) || spanMsOf(readings) < MIN_TREND_MS) return false;
+  const days = limits.of(predictedDays);
+  const lowest = Math.min(...readings.filter(({ atMs }) => nowMs - atMs <= RECENT_MS).map((reading) => reading.value));
+  return Math.min(predict(readings, nowMs + days * DAY_MS), value + days * (value - lowest)) > limits.of(maxPredicted);
+}
 
 const cephPoolFillingUp = defineFault({
   name: 'CephPoolFillingUp',
+  action: 'Find the growing images in NAME, or order disks',
+  stableText: 'the pool NAME is filling up',
   subject: 'Ceph pools that fill up',
   limit: maxPredicted,
   otherLimits: { days: predictedDays, min_used: minUsed },
+  metrics: ['rackwatch_ceph_pool_used_ratio'],
+  check: measuredCheck({
+    part: 'storage',
+    source: cephFacts,
+    metrics: ['rackwatch_ceph_pool_used_ratio'],
+    labels: ['pool'],
+    windowMinutes: 3 * 24 * 60,
+    readingCount: 3 * 24,
+    isStored: true,
+    find: (series, context) =>
+      series
+        .filter((pool) => isFillingUp(pool, context))
+        .map(({ labels: { pool }, value }) => ({
+          state: 'info',
+          thing: thingOf('cephpool', pool),
+          name: pool,
+          labels: { pool },
+          value,
+          text: `the pool ${pool} is ${percent(value)} full, and may fill up within ${plural(context.limits.of(predictedDays), 'day')}`,
+        })),
+  }),
   alert: {
-    file: 'ceph',
+    group: 'ceph',
     component: 'ceph',
     severity: 'info',
-    comment: [
-      'Two weeks are sufficient to order disks. The growth of the last day must also fill the pool, so the',
-      'condition ends a day after a restore, before `for` does. 26 hours always contain a nightly backup, even a',
-      'late one. Growth is measured from the minimum, because the deletion of old backups would otherwise restart',
-      '`for`.',
-    ],
-    expr: promql`
-      ${poolUsedRatio} > ${minUsed}
-      and ${predictedRatio} > ${maxPredicted}
-      and ${poolUsedRatio} + ${predictedDays} * (${poolUsedRatio} - ${lowestRatio}) > ${maxPredicted}
-    `,
     for: ['2d', 'a single import meets the condition while it runs and for 26 more hours'],
-    summary: template`Pool {{ $labels.pool }} will be full within ${inWords(predictedDays, 'day')}`,
-    description: template`
-      Pool {{ $labels.pool }} is {{ $value | humanizePercentage }} full. With the growth of the last three days, it will
-      exceed ${inPercent(maxPredicted)} within ${inWords(predictedDays, 'day')}. Find the growing images on the dashboard, or order disks.
-    `,
+    thingLabels: ['pool'],
     dashboard: ['rackwatch-storage', 'Pools'],
   },
 });

@@ -8,7 +8,6 @@ import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import { ifItLasts } from '../framework/delay-rules.ts';
 import { type Fault, plural } from '../framework/finding.ts';
 import { amountLimit } from '../framework/limit.ts';
-import { template } from '../framework/template.ts';
 import { evenIfStale } from './freshness.ts';
 
 /** Linux reports a task as hung after this time. */
@@ -31,16 +30,10 @@ const cephWritesStalled = defineFault({
   limit: maxBlockedSeconds,
   check: { part: 'storage', counter: cephWrites, find: evenIfStale(findStall) },
   alert: {
-    file: 'ceph',
+    group: 'ceph',
     component: 'ceph',
     severity: 'critical',
     for: ['3m', 'peering after a reboot blocks some operations for a minute'],
-    summary: 'Ceph does not complete writes',
-    description: template`
-      OSDs are up, but their operations are blocked, so the disks of instances hang. ceph health detail names the OSDs.
-      If they are on several servers, check the network between them first, also with large packets. If it is a single
-      one, check its disk.
-    `,
     dashboard: ['rackwatch-storage', 'Faults'],
   },
 });

@@ -1,27 +1,24 @@
 import { withPrometheus } from '../framework/applies.ts';
 import { defineFault, type FaultDefinition } from '../framework/definition.ts';
-import { recorded } from '../framework/recordings.ts';
-import { cluster, delay, promql, template } from '../framework/template.ts';
 import { alertmanagerNotificationsFailing, watchdog } from './delivery.ts';
 import { alertingInterrupted } from './interruptions.ts';
 import { configurationNotApplied } from './not-applied.ts';
 
+const alert = { group: 'rackwatch', component: 'rackwatch' } as const;
+
 const prometheusRulesFailing = defineFault({
   name: 'PrometheusRulesFailing',
   applies: withPrometheus,
-  alert: {
-    file: 'rackwatch',
-    component: 'rackwatch',
-    severity: 'warning',
-    comment: ['Aggregated over the Prometheus servers, which have the same rule files.'],
-    expr: promql`sum by (${cluster}, rule_group) (increase(prometheus_rule_evaluation_failures_total[5m])) > 0`,
-    for: ['5m', 'a restart may cause a single failure'],
-    keepFiringFor: false,
+  rule: {
+    expr: 'sum by (cluster, rule_group) (increase(prometheus_rule_evaluation_failures_total[5m])) > 0',
     summary: 'Prometheus cannot evaluate its rules',
-    description: template`
-      Rules of {{ $labels.rule_group }} fail, so their alerts cannot fire. The log of Prometheus and its page of rules
-      show the error.
-    `,
+    description:
+      'Rules of {{ $labels.rule_group }} fail, so their alerts cannot fire. The log of Prometheus and its Rules page show the error.',
+  },
+  alert: {
+    ...alert,
+    severity: 'warning',
+    for: ['5m', 'a restart may cause a single failure'],
     dashboard: ['rackwatch-self', 'Dropped alerts and failed rules'],
   },
 });
@@ -29,73 +26,58 @@ const prometheusRulesFailing = defineFault({
 const prometheusAlertsDropped = defineFault({
   name: 'PrometheusAlertsDropped',
   applies: withPrometheus,
-  alert: {
-    file: 'rackwatch',
-    component: 'rackwatch',
-    severity: 'warning',
-    comment: [
-      'Per replica, because each Prometheus has its own connections to the Alertmanagers. Aggregated over the known',
-      'Alertmanagers.',
-    ],
+  rule: {
     expr: 'sum without (alertmanager) (increase(prometheus_notifications_dropped_total[5m])) > 0',
+    summary: 'Prometheus at {{ $labels.instance }} cannot send its alerts to any Alertmanager',
+    description:
+      'You received this message because an Alertmanager accepts alerts again, or from another Prometheus. Check that Alertmanager runs, and check the section alerting in prometheus.yml.',
+  },
+  alert: {
+    ...alert,
+    severity: 'warning',
     for: ['5m', 'a restart of Alertmanager loses nothing, because firing alerts are sent again every minute'],
     keepFiringFor: ['10m', 'there may be no notifications to send for a while'],
-    summary: 'Prometheus at {{ $labels.instance }} cannot send its alerts to any Alertmanager',
-    description: template`
-      Prometheus at {{ $labels.instance }} has dropped its alerts for ${delay}, because no Alertmanager accepted them.
-      You received this message because an Alertmanager accepts alerts again, or from another Prometheus. Check that
-      Alertmanager runs, and check the section alerting in prometheus.yml.
-    `,
     dashboard: ['rackwatch-self', 'Dropped alerts and failed rules'],
   },
 });
 
-const alertingConfigLastReloadSuccessful = recorded(
-  'instance:alerting_config_last_reload_successful:newest',
-  'last_over_time(prometheus_config_last_reload_successful[4m]) or last_over_time(alertmanager_config_last_reload_successful[4m])',
-);
-
 const alertingReloadFailed = defineFault({
   name: 'AlertingReloadFailed',
   applies: withPrometheus,
-  alert: {
-    file: 'rackwatch',
-    component: 'rackwatch',
-    severity: 'warning',
-    comment: ['Per replica, because each has its own configuration file.'],
-    expr: promql`${alertingConfigLastReloadSuccessful} == 0`,
-    for: ['5m', 'time to correct a mistake and reload again'],
+  rule: {
+    expr: [
+      'last_over_time(prometheus_config_last_reload_successful[4m]) == 0',
+      'or last_over_time(alertmanager_config_last_reload_successful[4m]) == 0',
+    ].join('\n'),
     summary: '{{ $labels.job }} at {{ $labels.instance }} has rejected its configuration',
-    description: template`
-      {{ $labels.job }} at {{ $labels.instance }} has rejected its file at the last reload and still uses the old
-      configuration. It would not start after a restart, and then no alerts would be sent. promtool check config and
-      amtool check-config show the line of the mistake.
-    `,
+    description:
+      'It still uses the old one, and would not start after a restart. promtool check config and amtool check-config show the line of the mistake.',
+  },
+  alert: {
+    ...alert,
+    severity: 'warning',
+    for: ['5m', 'time to correct a mistake and reload again'],
+    keepFiringFor: ['5m', 'a correction may be wrong again'],
     dashboard: ['rackwatch-self', 'Configuration and mesh'],
   },
 });
 
-const alertmanagerClusterMembers = recorded(
-  'instance:alertmanager_cluster_members:newest',
-  'last_over_time(alertmanager_cluster_members[4m])',
-);
+const MESH_MEMBERS = 'last_over_time(alertmanager_cluster_members[4m])';
 
 const alertmanagerMeshBroken = defineFault({
   name: 'AlertmanagerMeshBroken',
   applies: withPrometheus,
-  alert: {
-    file: 'rackwatch',
-    component: 'rackwatch',
-    severity: 'info',
-    comment: ['Aggregated over the scraped Alertmanagers, each of which should know all others.'],
-    expr: promql`min by (${cluster}) (${alertmanagerClusterMembers}) < count by (${cluster}) (${alertmanagerClusterMembers})`,
-    for: ['15m', 'longer than a restart and the subsequent DNS lookup of the peers'],
+  rule: {
+    expr: `min by (cluster) (${MESH_MEMBERS})\n< count by (cluster) (${MESH_MEMBERS})`,
     summary: 'Alertmanagers are not connected to each other',
-    description: template`
-      An Alertmanager only knows {{ $value }} members of its mesh, including itself, but more are scraped. All
-      notifications are sent twice, and silences only apply to one Alertmanager. Compare --cluster.peer of both, and
-      test port 9094 with TCP and UDP.
-    `,
+    description:
+      'All notifications are sent twice, and silences only apply to one Alertmanager. Compare --cluster.peer of both, and test port 9094 with TCP and UDP.',
+  },
+  alert: {
+    ...alert,
+    severity: 'info',
+    for: ['15m', 'longer than a restart and the subsequent DNS lookup of the peers'],
+    keepFiringFor: ['5m', 'a weak link connects them now and then'],
     dashboard: ['rackwatch-self', 'Configuration and mesh'],
   },
 });

@@ -1,16 +1,19 @@
 import type { FactsView } from '../../engine/insight.ts';
+import { MINUTE_MS } from '../../engine/units.ts';
 import { currentList } from '../../model/known-list.ts';
+import { measureJoins } from '../../model/members/joins/misses.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
-import { systemOf, type WatchedTarget } from '../framework/check.ts';
+import { type CheckContext, systemOf, type WatchedTarget } from '../framework/check.ts';
+import { type Counter, countsOf } from '../framework/counts.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../framework/definition.ts';
-import { afterAChange, ifItIsStuck, ifItRepeats, onlyFor } from '../framework/delay-rules.ts';
+import { afterAChange, ifItIsStuck, ifItRepeats, onlyFor, untilItsAlert } from '../framework/delay-rules.ts';
 import type { Fault } from '../framework/finding.ts';
+import { isAbsence } from '../framework/finding.ts';
 import { ratioLimit } from '../framework/limit.ts';
-import { held, heldAs } from '../framework/recordings.ts';
-import { delay, promql, template } from '../framework/template.ts';
+import { measuredCheck } from '../framework/measured.ts';
 import { poolFields } from '../members/pools.ts';
 import { listServersWithoutQuorum } from '../network/ovn-databases.ts';
 import { newCertificateOf } from './new-certificate.ts';
@@ -85,117 +88,181 @@ const rackwatchCollectorFailing = defineFault({
         ),
   },
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'rackwatch',
     severity: 'warning',
     for: ['10m', 'LXD and Ceph are "busy" for minutes while a member leaves or returns'],
     labels: mutedInMaintenance,
     thingLabels: ['source', 'target', 'collector'],
     isAboutReach: true,
-    summary:
-      'Collector {{ $labels.source }}/{{ $labels.collector }} fails{{ if ne $labels.target "cluster" }} on {{ $labels.target }}{{ end }}',
-    description: template`
-      The target responds, but this collector has failed for ${delay}. Its metrics are missing, and alerts that use them
-      cannot fire. The page Monitoring of rackwatch and rackwatch_collector_errors_total show the reason.
-    `,
     dashboard: ['rackwatch-self', 'Failing collectors'],
   },
 });
 
 const rackwatchSeriesRepeated = defineFault({
   name: 'RackwatchSeriesRepeated',
+  action: 'Look for objects with the same name in NAME',
+  metrics: ['rackwatch_collector_repeated_series'],
+  check: {
+    part: 'watching',
+    find: ({ targets }) =>
+      targets.flatMap(({ profile, repeating = [], source, target }) =>
+        repeating.map((collector) => ({
+          state: 'info',
+          thing: thingOf('collector', source, target, collector),
+          name: systemOf({ profile, source, target }),
+          labels: { source, target, collector },
+          text: `${systemOf({ profile, source, target })}: the collector "${collector}" has duplicate series`,
+        })),
+      ),
+  },
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'rackwatch',
     severity: 'info',
-    expr: promql`${held('rackwatch_collector_repeated_series')} > 0`,
     for: ['15m', 'two things may temporarily have the same name during a replacement'],
-    summary:
-      'Collector {{ $labels.source }}/{{ $labels.collector }} has duplicate series{{ if ne $labels.target "cluster" }} for {{ $labels.target }}{{ end }}',
-    description: template`
-      {{ $value }} series of this collector have the same labels as others and are not exposed, so faults in them are
-      not detected. This is a bug of rackwatch, or the target has two things with the same name.
-    `,
+    thingLabels: ['source', 'target', 'collector'],
     dashboard: ['rackwatch-self', 'Duplicate series'],
   },
 });
 
-/**
- * Leaves out `rackwatch_impossible_samples`, because even on a healthy host, Incus reports -1 for any value that the
- * cgroups don't count.
- */
-const refusedSamples = heldAs('samples_refused', '{__name__=~"rackwatch_(refused|trimmed)_samples"}');
-
 const rackwatchSamplesRefused = defineFault({
   name: 'RackwatchSamplesRefused',
+  action: 'Find out with rackwatch doctor which metrics of NAME are dropped',
+  delays: [untilItsAlert],
+  // Even on a healthy host, Incus reports -1 for values that the cgroups don't count, so impossible samples are no fault.
+  metrics: ['rackwatch_refused_samples', 'rackwatch_trimmed_samples'],
+  check: measuredCheck({
+    part: 'watching',
+    source: lxdFacts,
+    metrics: ['rackwatch_refused_samples', 'rackwatch_trimmed_samples'],
+    labels: ['source', 'member'],
+    find: (series) =>
+      series
+        .filter(({ value }) => value > 0)
+        .map(({ labels, value }) => ({
+          state: 'degraded',
+          thing: thingOf('program', 'rackwatch', 'samples', labels.member),
+          name: labels.member,
+          member: labels.member,
+          labels,
+          value,
+          text: `${labels.member} returns metrics that rackwatch drops or changes`,
+        })),
+  }),
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'rackwatch',
     severity: 'warning',
-    expr: promql`${refusedSamples} > 0`,
     for: ['10m', 'a daemon may return incomplete metrics during an upgrade'],
-    summary: '{{ $labels.member }} returns metrics that rackwatch drops or changes',
-    description: template`
-      {{ $value }} lines of the metrics of {{ $labels.member }} were dropped or lost a label. An instance has too many
-      devices, the server is newer than rackwatch and has new labels, or the name of a disk or network card inside an
-      instance contains a forged series. rackwatch doctor shows which.
-    `,
+    thingLabels: ['source', 'member'],
     dashboard: ['rackwatch-self', 'Dropped series and samples'],
   },
 });
 
 const rackwatchSeriesLeftOut = defineFault({
   name: 'RackwatchSeriesLeftOut',
+  action: 'Set drop_families for NAME, or raise max_series',
+  delays: [untilItsAlert],
+  metrics: ['rackwatch_series_left_out'],
+  check: {
+    part: 'watching',
+    find: ({ targets }) =>
+      targets
+        .filter(({ droppedSeries }) => droppedSeries)
+        .map(({ droppedSeries, profile, source, target }) => ({
+          state: 'degraded',
+          thing: thingOf('program', 'rackwatch', 'series', source, target),
+          name: systemOf({ profile, source, target }),
+          labels: { source, target },
+          value: droppedSeries,
+          text: `${systemOf({ profile, source, target })} has more series than max_series allows`,
+        })),
+  },
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'rackwatch',
     severity: 'warning',
-    expr: promql`${held('rackwatch_series_left_out')} > 0`,
     for: ['15m', 'containers start and stop'],
-    summary: '{{ $labels.source }}/{{ $labels.target }} has more series than max_series allows',
-    description: template`
-      {{ $value }} series are not exposed, and alerts that use them cannot fire. Drop families that you do not need
-      (drop_families), or increase max_series.
-    `,
+    thingLabels: ['source', 'target'],
     dashboard: ['rackwatch-self', 'Dropped series and samples'],
   },
 });
 
 const rackwatchInsightFailing = defineFault({
   name: 'RackwatchInsightFailing',
+  action: 'Report this bug, with the error from the log of rackwatch',
+  delays: [untilItsAlert],
+  metrics: ['rackwatch_insight_success'],
+  check: {
+    part: 'watching',
+    find: ({ process }) =>
+      (process?.failedInsights ?? []).map((insight) => ({
+        state: 'degraded',
+        thing: thingOf('program', 'rackwatch', 'insight', insight),
+        name: insight,
+        labels: { insight },
+        text: `rackwatch cannot compute the insight ${insight}, so its metrics are missing`,
+      })),
+  },
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'rackwatch',
     severity: 'warning',
-    expr: promql`${held('rackwatch_insight_success')} == 0`,
     for: ['10m', 'insights are computed at each scrape; a single failure may be caused by incomplete data'],
-    summary: 'Insight {{ $labels.insight }} fails',
-    description: template`
-      rackwatch has not been able to compute {{ $labels.insight }} for ${delay}. Its metrics are missing, and alerts
-      that use them cannot fire. This is a bug of rackwatch; its log contains the stack trace.
-    `,
+    thingLabels: ['insight'],
     dashboard: ['rackwatch-self', 'Errors of the process'],
   },
 });
 
 const minCoverage = ratioLimit(1, 'Minimum of names that rackwatch can match between two sources, as a ratio.');
 
+/** The sources learn of a new or moved instance at different times. */
+const MIN_MISMATCH_MS = 5 * MINUTE_MS;
+
+/** Only a join with a mismatch has a count, which therefore begins with it. */
+const coverages: Counter = {
+  counts: 'value',
+  windowMinutes: 0,
+  read({ facts }, visit) {
+    for (const { join, missed } of measureJoins(facts)) visit([join], missed > 0 ? 'incomplete' : undefined);
+  },
+};
+
+/** An absent server takes its names along. */
+function findIncompleteJoins({ counts, facts, findings, limits, nowMs }: CheckContext): readonly Fault[] {
+  const lasting = countsOf(counts, coverages).filter(({ sinceMs }) => nowMs - sinceMs >= MIN_MISMATCH_MS);
+  if (lasting.length === 0 || findings.some(isAbsence)) return [];
+  return measureJoins(facts)
+    .filter(
+      ({ join, missed, total }) =>
+        lasting.some(({ keys }) => keys[0] === join) && 1 - missed / total < limits.of(minCoverage),
+    )
+    .map(({ join, missed, total }) => ({
+      state: 'info',
+      thing: thingOf('program', 'rackwatch', 'join', join),
+      name: join,
+      labels: { join },
+      value: 1 - missed / total,
+      text: `rackwatch cannot match all names for ${join}`,
+      hint: 'Alerts about those objects may lack their member',
+    }));
+}
+
 const joinIncomplete = defineFault({
   name: 'JoinIncomplete',
+  action: 'Add the names that rackwatch doctor lists under members in the configuration',
   limit: minCoverage,
+  metrics: ['rackwatch_join_coverage_ratio'],
+  check: { part: 'watching', counter: coverages, find: findIncompleteJoins },
   alert: {
-    file: 'insights',
+    group: 'insights',
     component: 'rackwatch',
     severity: 'info',
-    comment: ['Below 1, the member of some instance or OSD is unknown, and alerts about it lack the label `member`.'],
-    expr: promql`${held('rackwatch_join_coverage_ratio')} < ${minCoverage}`,
-    for: ['1h', 'data about new or moved instances is temporarily incomplete'],
+    for: ['55m', 'data about new or moved instances is temporarily incomplete'],
     labels: mutedInMaintenance,
-    summary: 'rackwatch cannot match all names for {{ $labels.join }} ({{ $value | humanizePercentage }})',
-    description: template`
-      Only {{ $value | humanizePercentage }} of {{ $labels.join }} can be matched, because the monitored systems
-      use different names. Add the names under members in the configuration of rackwatch.
-    `,
+    checkDelayMs: MIN_MISMATCH_MS,
+    thingLabels: ['join'],
     dashboard: ['rackwatch-self', 'Names matched between sources'],
   },
 });

@@ -14,14 +14,9 @@ import { networkOfExternalPort } from '../../sources/ovn/facts.ts';
 import { defineFault, type FaultDefinition, mutedWithMember } from '../framework/definition.ts';
 import { afterAChange, onlyFor } from '../framework/delay-rules.ts';
 import { affectedNetwork, type Fault, ofMember } from '../framework/finding.ts';
-import { delay, template } from '../framework/template.ts';
-import { driveInFull, eachDrive } from '../hardware/drive-texts.ts';
 import { describeStackMember } from '../network/stacks.ts';
 import { partsOfSource } from './targets.ts';
 import type { Causes } from './unreachable.ts';
-
-/** The monitored system chooses these names, so they are quoted for a shell. */
-const quotedOption = (label: string): string => `--${label}='{{ reReplaceAll "'" "'\\\\''" $labels.${label} }}'`;
 
 const expectedMissing = defineFault({
   name: 'ExpectedMissing',
@@ -44,21 +39,13 @@ const expectedMissing = defineFault({
         }),
   },
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'rackwatch',
     severity: 'warning',
     for: ['15m', 'longer than any restart'],
     labels: mutedWithMember,
     thingLabels: ['source', 'target', 'kind', 'name'],
     otherLabels: ['member', 'maintenance'],
-    summary: template`${eachDrive('target=%q, name=%q', '$labels.target $labels.name', { metric: 'rackwatch_expected_missing_drive_info' })}Drive ${driveInFull('$labels.name')}{{ else }}{{ $labels.source }}{{ with $labels.target }}{{ if ne . "cluster" }} {{ . }}{{ end }}{{ end }}: the {{ $labels.kind }} {{ $labels.name }}{{ end }} is missing`,
-    description: template`
-      The {{ $labels.kind }} {{ $labels.name }} existed before, or is expected by the configuration, but
-      {{ if and $labels.target (ne $labels.target "cluster") }}{{ $labels.target }} ({{ $labels.source }}){{ else }}{{ $labels.source }}{{ end }} has not reported it
-      for ${delay}. Check {{ if eq $labels.target "" "cluster" }}{{ $labels.name }}{{ else }}{{ $labels.target }}{{ end }}.
-      If it was removed on purpose, run: sudo rackwatch accept --source={{ $labels.source }}
-      {{ if $labels.target }}${quotedOption('target')} {{ end }}--kind={{ $labels.kind }} ${quotedOption('name')}
-    `,
     dashboard: ['rackwatch-self', 'Expected but missing'],
   },
 });

@@ -4,7 +4,6 @@ import type { CheckContext } from '../framework/check.ts';
 import { defineFault } from '../framework/definition.ts';
 import { actionWithHint, type Fault } from '../framework/finding.ts';
 import { awaitedIf } from '../framework/missing-input.ts';
-import { delay, template } from '../framework/template.ts';
 
 const faultOf = (name: string, problem: string, advice: Pick<Fault, 'action' | 'hint'>): Fault => ({
   state: 'degraded',
@@ -66,18 +65,11 @@ export const alertingInterrupted = defineFault({
   action: 'Repair NAME, so that notifications arrive',
   check: { part: 'watching', find: findInterruptions, lacksInput: untilProved },
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'rackwatch',
+    // It arrives after the repair, or through a second Alertmanager. If the scrapes stop, rackwatch posts it itself.
     severity: 'warning',
-    comment: [
-      'Arrives after the repair, or through a second Alertmanager. If the scrapes stop, rackwatch posts it itself.',
-    ],
     for: ['10m', 'longer than an upgrade of Prometheus or Alertmanager'],
-    summary: 'Alerts may be lost at {{ $labels.name }}',
-    description: template`
-      For ${delay}, rackwatch has not seen its alerts pass through {{ $labels.name }}, so you may have missed some.
-      rackwatch doctor shows the reason.
-    `,
     dashboard: ['rackwatch-cluster', 'Faults'],
   },
 });

@@ -4,7 +4,6 @@ import type { CheckInput, WatchedTarget } from '../framework/check.ts';
 import { defineFault } from '../framework/definition.ts';
 import type { Fault } from '../framework/finding.ts';
 import { awaitedIf } from '../framework/missing-input.ts';
-import { delay, template } from '../framework/template.ts';
 
 const pin = thingOf('program', 'rackwatch', 'pin');
 
@@ -42,15 +41,10 @@ export const clusterCertificateChanged = defineFault({
     lacksInput: awaitedIf((_previous, { targets }) => targets.some(({ lacksRecentRead }) => lacksRecentRead)),
   },
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'rackwatch',
     severity: 'critical',
     for: ['2m', 'same as FrrAllRoutersSilent, the fastest alert that it replaces'],
-    summary: '{{ $labels.name }} has a new certificate',
-    description: template`
-      rackwatch has refused it for ${delay}, so it misses faults. Run rackwatch trust on its host, and compare
-      the fingerprint with that of lxc (or incus) info.
-    `,
     dashboard: ['rackwatch-cluster', 'Faults'],
   },
 });

@@ -4,7 +4,6 @@ import type { CheckContext } from '../framework/check.ts';
 import { defineFault } from '../framework/definition.ts';
 import { actionWithHint, type Fault } from '../framework/finding.ts';
 import { awaitedIf } from '../framework/missing-input.ts';
-import { delay, template } from '../framework/template.ts';
 
 const titles = { prometheus: 'Prometheus', alertmanager: 'Alertmanager' };
 
@@ -18,7 +17,6 @@ function findOutdatedFiles({ runningFiles: files }: CheckContext): readonly Faul
       name: 'configuration',
       text: `${names.join(' and ')} ${names.length > 1 ? 'run' : 'runs'} another configuration than rackwatch`,
       ...actionWithHint(`Run "${files.command}". Until then, alerts can be missing, or go to an old receiver`),
-      alertHint: '',
     },
   ];
 }
@@ -35,15 +33,10 @@ export const configurationNotApplied = defineFault({
   action: 'Run rackwatch configure',
   check: { part: 'watching', find: findOutdatedFiles, lacksInput: untilCompared },
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'rackwatch',
     severity: 'warning',
     for: ['1h', 'time to finish a change or an upgrade'],
-    summary: 'Prometheus or Alertmanager runs another configuration than rackwatch',
-    description: template`
-      For ${delay}, a change of the configuration or an upgrade has not been applied. Alerts can be missing, or go to an
-      old receiver. Run rackwatch configure.
-    `,
     dashboard: ['rackwatch-cluster', 'Faults'],
   },
 });

@@ -4,7 +4,6 @@ import { awaitsFirstRead } from '../framework/check.ts';
 import { defineFault } from '../framework/definition.ts';
 import { enumerate, type Fault, type Finding } from '../framework/finding.ts';
 import { awaitedIf } from '../framework/missing-input.ts';
-import { delay, template } from '../framework/template.ts';
 
 export const settingThing = ({ key }: OutdatedSetting): Thing => thingOf('program', 'rackwatch', key);
 
@@ -29,15 +28,10 @@ export const configurationOutdated = defineFault({
     lacksInput: awaitedIf((_previous, { targets }) => targets.some(awaitsFirstRead)),
   },
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'rackwatch',
     severity: 'warning',
     for: ['2m', 'same as FrrAllRoutersSilent, the fastest alert about a single source'],
-    summary: 'The setting {{ $labels.name }} is outdated',
-    description: template`
-      For ${delay}, this setting has had an old value, such as a name, an address or an AS number that has changed. That
-      is not an outage, but rackwatch can miss faults. Run rackwatch init on its host to update the configuration.
-    `,
     dashboard: ['rackwatch-cluster', 'Faults'],
   },
 });

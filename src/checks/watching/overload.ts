@@ -4,7 +4,6 @@ import { defineFault } from '../framework/definition.ts';
 import { ifItRepeats } from '../framework/delay-rules.ts';
 import { enumerate, type Fault } from '../framework/finding.ts';
 import { awaitedIf } from '../framework/missing-input.ts';
-import { delay, template } from '../framework/template.ts';
 
 const cpu = thingOf('program', 'rackwatch', 'cpu');
 
@@ -47,15 +46,10 @@ export const rackwatchOverloaded = defineFault({
     ),
   },
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'rackwatch',
     severity: 'warning',
     for: ['5m', 'a host is busy while it boots, or takes the instances of another'],
-    summary: 'rackwatch is short of CPU time',
-    description: template`
-      For ${delay}, reads have timed out because rackwatch could not process their answers.
-      Raise the CPU limit of its instance or service, or move it to a host with less load.
-    `,
     dashboard: ['rackwatch-cluster', 'Faults'],
   },
 });

@@ -1,65 +1,86 @@
 import { thingOf } from '../../model/things.ts';
+import type { Check } from '../framework/check.ts';
+import { type Counter, countsOf, totalOf } from '../framework/counts.ts';
 import { defineFault, type FaultDefinition } from '../framework/definition.ts';
-import { plural } from '../framework/finding.ts';
-import { heldPerInstance } from '../framework/recordings.ts';
-import { promql, template } from '../framework/template.ts';
+import { untilItsAlert } from '../framework/delay-rules.ts';
+import { type Fault, plural } from '../framework/finding.ts';
 import { rackwatchOverloaded } from './overload.ts';
-
-const configLastReloadSuccessful = heldPerInstance(
-  'instance:rackwatch_config_last_reload_successful:newest',
-  'rackwatch_config_last_reload_successful',
-);
 
 const rackwatchConfigReloadFailed = defineFault({
   name: 'RackwatchConfigReloadFailed',
+  action: 'Correct the mistake that rackwatch check shows, and reload rackwatch',
+  delays: [untilItsAlert],
+  metrics: ['rackwatch_config_last_reload_successful'],
+  check: {
+    part: 'watching',
+    find({ process }) {
+      const text = 'rackwatch has rejected its configuration, and still uses the old one';
+      const hint = 'It would not start after a restart';
+      const thing = thingOf('program', 'rackwatch', 'reload');
+      return process?.hasRejectedConfig ? [{ state: 'degraded', thing, name: 'configuration', text, hint }] : [];
+    },
+  },
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'rackwatch',
     severity: 'warning',
-    comment: ['Per replica, because each has its own configuration file.'],
-    expr: promql`${configLastReloadSuccessful} == 0`,
     for: ['5m', 'time to correct a mistake and reload again'],
-    summary: 'rackwatch has rejected its configuration',
-    description: template`
-      rackwatch at {{ $labels.instance }} has rejected its file at the last reload and still uses the old configuration.
-      It would not start after a restart. rackwatch check --config FILE shows line and column of the mistake.
-    `,
+    thingLabels: [],
+    isPerReplica: true,
     dashboard: ['rackwatch-self', 'Errors of the process'],
   },
 });
 
+/** Reports errors of this process for a while after the last one. */
+function checkErrors(
+  kind: 'uncaughtErrors' | 'droppedLines',
+  windowMinutes: number,
+  fault: Omit<Fault, 'thing'>,
+): Check {
+  const counter: Counter = {
+    counts: 'increase',
+    windowMinutes,
+    isOfRackwatch: true,
+    read: ({ process }, visit) => visit([], process?.[kind]),
+  };
+  const thing = thingOf('program', 'rackwatch', 'errors');
+  const find: Check['find'] = ({ counts }) => (countsOf(counts, counter).some(totalOf) ? [{ ...fault, thing }] : []);
+  return { part: 'watching', counter, find };
+}
+
 const rackwatchFaultCaught = defineFault({
   name: 'RackwatchFaultCaught',
+  action: 'Report this bug, with the stack trace from the log of rackwatch',
+  reportsPastEvents: true,
+  metrics: ['rackwatch_uncaught_errors_total'],
+  check: checkErrors('uncaughtErrors', 60, {
+    state: 'info',
+    name: 'unexpected errors',
+    text: 'rackwatch has had an unexpected error, and continues',
+    hint: 'Data of a target may be missing',
+  }),
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'rackwatch',
     severity: 'info',
-    comment: ['Per replica, because each process has its own log.'],
-    expr: 'sum without (replica) (increase(rackwatch_uncaught_errors_total[1h])) > 0',
-    keepFiringFor: false,
-    summary: 'rackwatch has a bug, and continues',
-    description: template`
-      An unexpected error occurred in rackwatch at {{ $labels.instance }}. The process continues, but data of a target
-      may be missing. Its log contains the stack trace.
-    `,
+    thingLabels: [],
+    isPerReplica: true,
     dashboard: ['rackwatch-self', 'Errors of the process'],
   },
 });
 
 const rackwatchLogLost = defineFault({
   name: 'RackwatchLogLost',
+  action: 'Check the disk of the host of rackwatch, and the program that reads its log',
+  reportsPastEvents: true,
+  metrics: ['rackwatch_log_lines_dropped_total'],
+  check: checkErrors('droppedLines', 15, { state: 'degraded', name: 'log', text: 'rackwatch cannot write its log' }),
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'rackwatch',
     severity: 'warning',
-    comment: ['Per replica, because each process has its own log.'],
-    expr: 'sum without (replica) (increase(rackwatch_log_lines_dropped_total[15m])) > 0',
-    keepFiringFor: false,
-    summary: 'The log of rackwatch cannot be written',
-    description: template`
-      rackwatch at {{ $labels.instance }} continues without its log. The disk of the host is full, or the process that
-      reads its standard error has stopped.
-    `,
+    thingLabels: [],
+    isPerReplica: true,
     dashboard: ['rackwatch-self', 'Errors of the process'],
   },
 });
@@ -78,17 +99,12 @@ const rackwatchStateNotSaved = defineFault({
     },
   },
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'rackwatch',
     severity: 'warning',
     for: ['10m', 'rackwatch tries again at each change'],
     thingLabels: [],
     isPerReplica: true,
-    summary: 'rackwatch cannot read or write its state',
-    description: template`
-      rackwatch at {{ $labels.instance }} cannot use its state folder. It may miss crashes and missing parts, and report
-      accepted faults again. Its web UI and its log show the file and the reason.
-    `,
     dashboard: ['rackwatch-self', 'Errors of the process'],
   },
 });
@@ -109,16 +125,11 @@ const rackwatchStateLost = defineFault({
     },
   },
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'rackwatch',
     severity: 'warning',
     thingLabels: [],
     isPerReplica: true,
-    summary: 'rackwatch has lost a part of its state',
-    description: template`
-      rackwatch at {{ $labels.instance }} has started without stored files whose content was invalid. It may no longer
-      report earlier crashes and missing parts. Restore a backup, or delete the files that its web UI lists.
-    `,
     dashboard: ['rackwatch-cluster', 'Faults'],
   },
 });
@@ -137,15 +148,10 @@ const rackwatchReportNotSent = defineFault({
     },
   },
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'rackwatch',
     severity: 'info',
     for: ['60m', 'rackwatch tries again every minute, and a late report does no harm'],
-    summary: 'rackwatch cannot send the weekly report',
-    description: template`
-      Alertmanager does not answer rackwatch, or has no suitable route for the weekly report. rackwatch doctor shows the
-      reason. The report is sent after the repair.
-    `,
     dashboard: ['rackwatch-cluster', 'Faults'],
   },
 });

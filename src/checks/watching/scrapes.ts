@@ -1,121 +1,137 @@
 import { withPrometheus } from '../framework/applies.ts';
-import { defineFault, type FaultDefinition, mutedInMaintenance } from '../framework/definition.ts';
-import { inPercent, ratioLimit } from '../framework/limit.ts';
-import { fromHistory, onProcess, recorded, SUCCESS_RATIO } from '../framework/recordings.ts';
-import { cluster, delay, promql, type Text, template } from '../framework/template.ts';
+import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 
-const minSuccess = ratioLimit(
-  0.25,
-  'Successful scrapes within three minutes that at least one replica needs, as a ratio.',
-);
+/* What only Prometheus can see of rackwatch. src/rules/recordings.ts has the recording rules that these alerts read. */
 
-const formerTargets = fromHistory(
-  'instance:rackwatch_build_info:seen1d',
-  promql`group by (${cluster}, job, instance) (last_over_time(rackwatch_build_info[1d]))`,
-);
+const SUCCESS_3M = 'instance:rackwatch_scrapes:success_ratio3m';
 
-const successRatio = (window: string, others: Text) => promql`
-  avg_over_time(up{exporter="rackwatch"}[${window}]) or avg_over_time(up{job="rackwatch"}[${window}])
-  or avg_over_time(up[${window}]) and ${onProcess} ${others}
-`;
-
-const successRatio3m = recorded(
-  SUCCESS_RATIO,
-  successRatio('3m', promql`(last_over_time(rackwatch_build_info[10m]) or ${formerTargets})`),
-  [
-    'A scrape target counts as rackwatch if its job is called rackwatch, if it has the label `exporter: rackwatch`,',
-    'or if it has responded as one within the last day.',
-  ],
-);
+const alert = {
+  group: 'rackwatch',
+  component: 'rackwatch',
+  dashboard: ['rackwatch-self', 'Successful scrapes'],
+} as const;
 
 const rackwatchDown = defineFault({
   name: 'RackwatchDown',
-  isRequiredBecause: 'it mutes other alerts',
   subject: 'a failure of rackwatch itself',
-  limit: minSuccess,
-  alert: {
-    file: 'rackwatch',
-    component: 'rackwatch',
-    severity: 'critical',
+  rule: {
     comment: [
-      template`Aggregated over replicas, because one that responds is sufficient. The threshold is ${inPercent(minSuccess)}: an occasional`,
-      'successful scrape is not enough to monitor the cluster, and a restart fails only two to four scrapes.',
+      'One replica that responds is enough. A restart fails only two to four scrapes. The second line is for a rackwatch',
+      'that responds, but never finishes its start or no longer updates its alerts.',
     ],
-    expr: promql`max by (${cluster}) (${successRatio3m}) < ${minSuccess}`,
+    expr: [
+      `max by (cluster) (${SUCCESS_3M}) < 0.25`,
+      'or group by (cluster) (rackwatch_rules_info and rackwatch_rules_info offset 5m)',
+      'unless on (cluster) changes(rackwatch_alerts_timestamp_seconds[15m]) > 0',
+    ].join('\n'),
+    summary: 'rackwatch is down',
+    description:
+      'Its scrapes fail, or it no longer updates its alerts, so they can neither fire nor end. Check that rackwatch runs, and look at the Targets page of Prometheus.',
+  },
+  alert: {
+    ...alert,
+    severity: 'critical',
     for: ['1m', 'with the three minutes of the average, this is over twice the duration of a restart'],
-    summary: 'No scrape of rackwatch succeeds',
-    description: template`
-      For every rackwatch process, less than ${inPercent(minSuccess)} of the scrapes in the last three minutes have
-      succeeded (at most {{ $value | humanizePercentage }}). Its other alerts may neither fire nor end. Check that
-      rackwatch runs, and look at the Targets page of Prometheus.
-    `,
-    dashboard: ['rackwatch-self', 'Successful scrapes'],
+    keepFiringFor: ['5m', 'a process that keeps crashing answers now and then'],
   },
 });
-
-const minSteadySuccess = ratioLimit(0.9, 'Minimum of successful scrapes of a replica within 15 minutes, as a ratio.');
-
-const outageSuccess = ratioLimit(
-  0.25,
-  'Successful scrapes below which the replica counts as down instead, as a ratio.',
-);
-
-const successRatio15m = recorded('instance:rackwatch_scrapes:success_ratio15m', successRatio('15m', successRatio3m));
 
 const rackwatchScrapesFailing = defineFault({
   name: 'RackwatchScrapesFailing',
   applies: withPrometheus,
-  limit: minSteadySuccess,
-  otherLimits: { down: outageSuccess },
+  rule: {
+    comment: ['One or two outages also lower the average, but RackwatchDown or RackwatchReplicaDown reports those.'],
+    expr: `avg_over_time(up[15m]) < 0.9 and changes(up[30m]) > 4 and ${SUCCESS_3M}`,
+    summary: 'Only {{ $value | humanizePercentage }} of the scrapes of rackwatch at {{ $labels.instance }} succeed',
+    description:
+      'Alerts are late. The Targets page of Prometheus shows the reason, and scrape_duration_seconds shows whether scrapes are slow.',
+  },
   alert: {
-    file: 'rackwatch',
-    component: 'rackwatch',
+    ...alert,
     severity: 'warning',
-    comment: [
-      'Per replica, because each is scraped separately. A restart causes a single lost scrape; continuous losses',
-      'delay all alerts. An outage lowers the average for 15 minutes after its end. RackwatchDown has reported it,',
-      'and resets `for` until less than ten of these minutes remain.',
-    ],
-    expr: promql`
-      (${successRatio15m} < ${minSteadySuccess}) >= ${outageSuccess}
-      unless on (${cluster}) max_over_time(ALERTS{alertname="RackwatchDown", alertstate="firing"}[3m])
-    `,
     for: ['10m', 'longer than an upgrade with its restarts'],
     keepFiringFor: ['15m', 'the average of 15 minutes varies around the threshold'],
-    summary: 'Only {{ $value | humanizePercentage }} of the scrapes of rackwatch at {{ $labels.instance }} succeed',
-    description: template`
-      {{ $value | humanizePercentage }} of the scrapes of rackwatch at {{ $labels.instance }} in the last 15 minutes
-      have succeeded. Alerts are late, and those with a long \`for\` may not fire. The page of targets in Prometheus
-      shows the reason, and scrape_duration_seconds shows whether scrapes are slow.
-    `,
-    dashboard: ['rackwatch-self', 'Successful scrapes'],
   },
 });
-
-const minReplicaSuccess = ratioLimit(
-  0.25,
-  'Successful scrapes within three minutes that each replica needs, as a ratio.',
-);
 
 const rackwatchReplicaDown = defineFault({
   name: 'RackwatchReplicaDown',
   applies: withPrometheus,
-  limit: minReplicaSuccess,
-  alert: {
-    file: 'rackwatch',
-    component: 'rackwatch',
-    severity: 'info',
-    comment: ['Per replica, because RackwatchDown covers the loss of all replicas.'],
-    expr: promql`${successRatio3m} < ${minReplicaSuccess}`,
-    for: ['10m', 'the host of the replica may be rebooting'],
-    labels: mutedInMaintenance,
+  rule: {
+    expr: `${SUCCESS_3M} < 0.25 and on (cluster) ${SUCCESS_3M} >= 0.25`,
     summary: 'rackwatch at {{ $labels.instance }} is not scraped',
-    description: template`
-      One of the rackwatch processes has not responded for ${delay}. Alerts still work as long as another one responds.
-      Check that rackwatch runs there.
-    `,
-    dashboard: ['rackwatch-self', 'Successful scrapes'],
+    description: 'Alerts still work, because another replica responds. Check that rackwatch runs there.',
+  },
+  alert: {
+    ...alert,
+    severity: 'info',
+    for: ['10m', 'the host of the replica may be rebooting'],
+    keepFiringFor: ['5m', 'a process that keeps crashing answers now and then'],
   },
 });
 
-export const scrapeFaults: readonly FaultDefinition[] = [rackwatchDown, rackwatchScrapesFailing, rackwatchReplicaDown];
+const rackwatchRulesOutdated = defineFault({
+  name: 'RackwatchRulesOutdated',
+  applies: withPrometheus,
+  rule: {
+    comment: [
+      'faults.yml records its digest, and rackwatch exports the one that it needs. One such replica is enough.',
+    ],
+    expr: [
+      'group by (cluster) (last_over_time(rackwatch_build_info[5m]))',
+      'unless on (cluster) (last_over_time(rackwatch_rules_info[5m]) and on (digest) rackwatch:rules:info)',
+    ].join('\n'),
+    summary: 'rackwatch and its alert rules are from different releases',
+    description:
+      'Faults may raise no alert now. Run rackwatch configure, or load the rule files of the running release, including faults.yml.',
+  },
+  alert: {
+    ...alert,
+    severity: 'critical',
+    for: ['5m', 'an upgrade replaces the program and the rules one after the other'],
+  },
+});
+
+/** Labels that the rules select by, in addition to the labels in the definitions. */
+const ruleLabels = ['alert_id', 'alertname', 'digest', 'outage', 'severity', 'sources'];
+
+/** Scrape targets often have these labels. `type` only describes an instance, and the rule checks `zone` separately. */
+const toleratedLabels = ['type', 'zone'];
+
+/** @param faults the definitions whose alert labels must not be set on rackwatch's scrape target */
+export function defineLabelConflict(faults: readonly FaultDefinition[]): FaultDefinition {
+  const alertLabels = faults.flatMap(({ alert }) => [...(alert.thingLabels ?? []), ...(alert.otherLabels ?? [])]);
+  const names = [...new Set([...alertLabels, ...ruleLabels])]
+    .filter((name) => !toleratedLabels.includes(name))
+    .toSorted();
+  return defineFault({
+    name: 'RackwatchLabelConflict',
+    applies: withPrometheus,
+    rule: {
+      comment: ['`zone` only conflicts if rackwatch reads DNS. The last line counts the replicas whose labels differ.'],
+      expr: [
+        'group without (instance, replica, job, version, revision, node_version, demo) (',
+        `rackwatch_build_info unless group without (${names.join(', ')}) (rackwatch_build_info)`,
+        'or rackwatch_build_info and on (cluster, job, instance) {__name__=~"dns_answer_correct|nsd_zone_state", exported_zone!=""})',
+        'or on (cluster) max by (cluster) (count by (cluster, sources) (group without (instance, replica, job) (rackwatch_alerts_rank))) > 1',
+      ].join('\n'),
+      summary:
+        '{{ if gt $value 1.0 }}The replicas of rackwatch have different labels in Prometheus{{ else }}The target of rackwatch has a label that its alerts need{{ end }}',
+      description:
+        '{{ if gt $value 1.0 }}Each replica raises alerts of its own. Only instance, replica and job may differ.{{ else }}Alerts name the wrong object or are missing. This alert has the labels of the target.{{ end }} Remove the label from this job with labeldrop in relabel_configs.',
+    },
+    alert: {
+      ...alert,
+      severity: 'warning',
+      for: ['10m', 'the series of a changed target remain for five minutes'],
+      keepFiringFor: ['5m', 'a failed scrape hides the labels'],
+    },
+  });
+}
+
+export const scrapeFaults: readonly FaultDefinition[] = [
+  rackwatchDown,
+  rackwatchScrapesFailing,
+  rackwatchReplicaDown,
+  rackwatchRulesOutdated,
+];

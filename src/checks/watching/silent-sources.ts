@@ -11,9 +11,7 @@ import {
 } from '../framework/definition.ts';
 import { ifItRepeats } from '../framework/delay-rules.ts';
 import { type DatedFinding, labelSetsOf } from '../framework/finding.ts';
-import { delay, template } from '../framework/template.ts';
 import { findMemberFaults } from '../members/worst-fault.ts';
-import { lostServices, namingServers } from './blackout-alerts.ts';
 import { clusterCertificateChanged } from './new-certificate.ts';
 import { configurationOutdated } from './outdated-settings.ts';
 import { silentOvnFaults } from './silent-ovn.ts';
@@ -42,19 +40,13 @@ const allSourcesSilent = defineFault({
   name: 'AllSourcesSilent',
   judgedAs: 'ClusterSilent',
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'rackwatch',
     severity: 'critical',
     for: ['2m', 'same as FrrAllRoutersSilent, the fastest alert about a single source'],
     thingLabels: [],
     isAboutReach: true,
-    reports: silentTargets,
     firesFor: ifAllAreSilent,
-    summary: namingServers('No monitored system responds'),
-    description: template`
-      No source has responded to rackwatch for ${delay}. Ping a server from another host. If it does not answer,
-      check its power, its cables and the switch. Otherwise check the connection of rackwatch.
-    `,
     dashboard: ['rackwatch-self', 'Targets'],
   },
 });
@@ -72,7 +64,7 @@ const targetSilent = defineFault({
     find: findUnreachableTargets,
   },
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'rackwatch',
     severity: 'warning',
     for: ['5m', 'longer than a restart'],
@@ -80,12 +72,6 @@ const targetSilent = defineFault({
     otherLabels: ['absent'],
     isAboutReach: true,
     firesFor: findingsOfCheck('TargetSilent', ({ subject }) => lacksOwnAlert(subject)),
-    summary: '{{ $labels.target }} ({{ $labels.source }}) does not respond',
-    description: template`
-      {{ $labels.target }} of the source {{ $labels.source }} has not responded to rackwatch for ${delay}. Its metrics
-      are missing, and alerts that use them cannot fire. The page Monitoring of rackwatch shows the reason, and rackwatch
-      doctor tries again.
-    `,
     dashboard: ['rackwatch-self', 'Targets'],
   },
 });
@@ -107,20 +93,14 @@ const clusterSilent = defineFault({
     find: findUnreachableTargets,
   },
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'lxd',
     severity: 'critical',
     for: ['3m', 'rackwatch uses any member; three minutes are longer than an election of the leader'],
     thingLabels: [],
     otherLabels: ['source'],
     firesFor: findingsOfCheck('ClusterSilent', isAboutSilentServers),
-    reports: lostServices,
     isAboutReach: true,
-    summary: namingServers('LXD or Incus responds on no server'),
-    description: template`
-      LXD or Incus has responded on no server for ${delay}. Ping the server from another host. If it does not answer,
-      check its power, its cable and the switch. Otherwise check that the LXD or Incus daemon runs there.
-    `,
     dashboard: ['rackwatch-self', 'Targets'],
   },
 });
@@ -144,7 +124,7 @@ const memberSilent = defineFault({
     find: allOf(findUnreachableTargets, findMemberFaults),
   },
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'lxd',
     severity: 'warning',
     for: ['5m', 'an upgrade stops the LXD daemon for one or two minutes'],
@@ -155,11 +135,6 @@ const memberSilent = defineFault({
       ...findings.filter(({ check }) => check === 'MemberSilent'),
       ...silentMembers(findings, input),
     ],
-    summary: 'LXD or Incus on {{ $labels.member }} does not respond',
-    description: template`
-      LXD or Incus on {{ $labels.member }} has not responded to rackwatch for ${delay}. Metrics of its links, local
-      storage and instances are missing. Check that the LXD or Incus daemon runs there.
-    `,
     dashboard: ['rackwatch-self', 'Targets'],
   },
 });
@@ -173,18 +148,13 @@ const cephSilent = defineFault({
     find: findUnreachableTargets,
   },
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'ceph',
     severity: 'critical',
     for: ['3m', 'a failover of the manager takes half a minute, and the monitors respond meanwhile'],
     thingLabels: [],
     otherLabels: ['source'],
     isAboutReach: true,
-    summary: 'Ceph does not respond',
-    description: template`
-      No manager and no monitor has responded for ${delay}. The storage is down, or rackwatch has no connection to it.
-      Run ceph -s on a member.
-    `,
     dashboard: ['rackwatch-self', 'Targets'],
   },
 });
@@ -193,23 +163,17 @@ const frrAllRoutersSilent = defineFault({
   name: 'FrrAllRoutersSilent',
   judgedAs: 'FrrRouterSilent',
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'frr',
     severity: 'critical',
     for: ['2m', 'routers restart one after the other, never all together'],
     thingLabels: [],
     otherLabels: ['source'],
-    reports: findingsOfChecks('FrrRouterSilent'),
     isAboutReach: true,
     firesFor: (findings, { targets }) =>
       targets.some(({ lacksRecentRead, source, up }) => source === 'frr' && (up || lacksRecentRead))
         ? []
         : findings.filter(({ check }) => check === 'FrrRouterSilent'),
-    summary: 'No router responds',
-    description: template`
-      None of the FRR routers has responded for ${delay}. If they are down, the cluster has no internet access. Run lxc
-      (or incus) list frr, and check whether a service is reachable from outside.
-    `,
     dashboard: ['rackwatch-self', 'Targets'],
   },
 });
@@ -223,7 +187,7 @@ const frrRouterSilent = defineFault({
     find: findUnreachableTargets,
   },
   alert: {
-    file: 'rackwatch',
+    group: 'rackwatch',
     component: 'frr',
     severity: 'warning',
     for: ['5m', 'time for the instance to restart and for its daemons to load their routes'],
@@ -231,11 +195,6 @@ const frrRouterSilent = defineFault({
     thingLabels: ['target'],
     otherLabels: ['absent'],
     isAboutReach: true,
-    summary: 'Router {{ $labels.target }} does not respond',
-    description: template`
-      {{ $labels.target }} has not responded to rackwatch for ${delay}. The other routers carry its traffic. Run lxc (or
-      incus) list {{ $labels.target }}, and systemctl status frr in it.
-    `,
     dashboard: ['rackwatch-self', 'Targets'],
   },
 });

@@ -44,6 +44,8 @@ export const toWatchedTarget =
       refused: withCode('forbidden', 'unsupported'),
       denied: withCode('forbidden'),
       withheld: failures.flatMap(({ collector, failure }) => (failure?.isExpected ? collector : [])),
+      repeating: lastCycle?.outcomes.filter(({ duplicates }) => duplicates > 0).map(({ collector }) => collector) ?? [],
+      droppedSeries: snapshot?.droppedSeries,
       ageSeconds,
       cycleSeconds: snapshot?.durationSeconds,
       starvedAgeSeconds: view.starvedAgeSeconds,

@@ -97,7 +97,7 @@ function requireCheck({ check, word }: FaultQuery, { known }: RecentFaults): str
   if (valid !== undefined) return valid;
   const definition = faultTable.find((candidate) => equalsIgnoringCase(candidate.name, name));
   if (definition) {
-    const exception = definition.hasCause ? ', unless you accept the fault that causes it' : '';
+    const exception = definition.judgedAs ? `, unless you accept ${definition.judgedAs}` : '';
     throw new Error(
       `the alert ${definition.name} has no check to accept; it needs a silence in Alertmanager${exception}`,
     );

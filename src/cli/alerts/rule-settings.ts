@@ -1,24 +1,15 @@
-import { createLimits } from '../../checks/framework/limits.ts';
+import { loadConfig } from '../../config/load.ts';
 import type { Config } from '../../config/schema.ts';
+import { insights } from '../../insights/index.ts';
 import type { RuleSettings } from '../../rules/render.ts';
 import type { BmcConfig } from '../../sources/bmc/config.ts';
 import { sources } from '../../sources/index.ts';
 import { describeSite } from '../configure/site.ts';
 
-/** Selects the rules that a configuration needs, with its limits. */
-export function ruleSettingsOf(config: Config): RuleSettings {
+/** The links for the alerts about the monitoring itself, and whether the rules for `/probe` are needed. */
+export function ruleSettingsOf(config: Config, { grafanaUrl, url } = describeSite(config)): RuleSettings {
   const bmc = config.sources['bmc'] as BmcConfig | undefined;
-  const { incus, lxd } = config.sources;
-  return {
-    client: Boolean(incus) === Boolean(lxd) ? undefined : incus ? 'incus' : 'lxc',
-    pages: config.links.rackwatch && describeSite(config).url,
-    limits: createLimits(config.limits),
-    hasFleet: Object.keys(bmc?.fleet.modules ?? {}).length > 0,
-    isUsed: usesAnyOf(Object.keys(config.sources)),
-  };
+  return { runbooks: url, dashboards: grafanaUrl, hasFleet: Object.keys(bmc?.fleet.modules ?? {}).length > 0 };
 }
 
-export const usesAnyOf =
-  (configured: readonly string[]) =>
-  (names: readonly string[]): boolean =>
-    names.some((name) => configured.includes(name)) || !sources.some((source) => names.includes(source.name));
+export const readRuleSettings = (file: string): RuleSettings => ruleSettingsOf(loadConfig(file, sources, insights));

@@ -1,7 +1,7 @@
+import { ownLabel } from '../../rules/faults.ts';
 import { type AlertmanagerConfig, renderAlertmanager } from './alertmanager.ts';
 import type { Receiver } from './receivers.ts';
 import type { Route } from './routes.ts';
-import { NOBODY } from './routes.ts';
 import { toYamlFile } from './shipped.ts';
 import type { Site } from './site.ts';
 import type { GeneratedFile } from './written-files.ts';
@@ -11,11 +11,11 @@ export const ADDITIONS_FILE = 'alertmanager-additions.yml';
 /** Our templates and secrets have a folder of their own, so that they replace none of the operator's. */
 export const ADDITIONS_FOLDER = '/etc/alertmanager/rackwatch';
 
-/** Marks our alerts in an Alertmanager that also serves others, whose alerts can have the same names and `cluster`. */
-export const ownLabel = { ruleset: 'rackwatch' } as const;
-
 /** The label `cluster` of `rackwatch rehearse`. */
 export const REHEARSAL_CLUSTER = 'rehearsal';
+
+/** For a regular expression of Prometheus or Alertmanager. */
+export const escapePattern = (text: string): string => text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
 const ownMatcher = `ruleset="${ownLabel.ruleset}"`;
 const prefix = (name: string) => (name.startsWith('rackwatch-') ? name : `rackwatch-${name}`);
@@ -38,16 +38,13 @@ const restrictInhibition = (rule: AlertmanagerConfig['inhibit_rules'][number]) =
 /** The entries for an Alertmanager that also serves others. They only match rackwatch's alerts about this cluster. */
 export function renderAdditions(receivers: readonly Receiver[], site: Site): GeneratedFile {
   const { config, hasInlineSecrets } = renderAlertmanager(receivers, site, { folder: ADDITIONS_FOLDER });
-  const clusters = `${site.cluster.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')}|${REHEARSAL_CLUSTER}`;
+  const clusters = `${escapePattern(site.cluster)}|${REHEARSAL_CLUSTER}`;
   const matchers = [ownMatcher, `cluster=~${JSON.stringify(clusters)}`];
   // Without receivers of ours, the operator's own routes get all alerts that are meant for people.
   const routes =
     receivers.length > 0
       ? [{ matchers, ...renameRoute(config.route) }]
-      : [
-          { matchers: [...matchers, 'severity="none"'], ...renameRoute(config.route) },
-          { matchers: [...matchers, 'explained="true"'], receiver: prefix(NOBODY) },
-        ];
+      : [{ matchers: [...matchers, 'severity="none"'], ...renameRoute(config.route) }];
   const additions = {
     templates: config.templates.map((pattern) => `${ADDITIONS_FOLDER}/${pattern}`),
     route: { routes },

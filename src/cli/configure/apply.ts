@@ -19,7 +19,7 @@ import {
   packages,
   readOrigin,
 } from './debian.ts';
-import { configureFolder, hasOwnLabel, isWritten } from './folder.ts';
+import { configureFolder, isForExisting, isWritten } from './folder.ts';
 import { describeAdditions, describeComposeUpdate, describeWaysToStart } from './instructions.ts';
 import { type Reload, reloadProgram, reloadService } from './reload.ts';
 import { forgetDebian } from './setup-record.ts';
@@ -86,7 +86,7 @@ function updateDebian(file: string, config: Config, host: Host) {
 
 function updateFolder(file: string, config: Config, { root }: Host) {
   const folder = dirname(resolve(file));
-  const isShared = hasOwnLabel(folder);
+  const isShared = isForExisting(folder);
   const hasDocker = ['usr/bin', 'usr/local/bin'].some((path) => existsSync(join(root, path, 'docker')));
   const hasPackages = isConfigured(root) && listMissingPackages(root).length === 0;
   const isCompose = isWritten(folder) && hasDocker && !hasPackages;

@@ -2,7 +2,7 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Config } from '../../config/schema.ts';
 import { preparePasswords } from '../create-logins.ts';
-import { ownLabel, renderAdditions } from './additions.ts';
+import { renderAdditions } from './additions.ts';
 import { renderAlertmanager } from './alertmanager.ts';
 import { createStateFolder, renderCompose } from './compose.ts';
 import { isDashboard, renderGrafana, renderGrafanaAccess } from './grafana.ts';
@@ -28,10 +28,10 @@ export const isWritten = (folder: string): boolean => existsSync(join(folder, CH
 /** Whether the folder has an `alerts/` that `configure` has not written. */
 export const hasForeignAlerts = (folder: string): boolean => existsSync(join(folder, 'alerts')) && !isWritten(folder);
 
-/** The label stays after one `--for existing`. Other setups lack it, because a new label restarts all firing alerts. */
-export function hasOwnLabel(folder: string): boolean {
+/** Whether `--for existing` has written the rules, which then ignore the failures of other groups. The folder stays in that setup. */
+export function isForExisting(folder: string): boolean {
   const file = join(folder, 'alerts/rules/rackwatch.yml');
-  return existsSync(file) && readFileSync(file, 'utf8').includes(`ruleset: ${ownLabel.ruleset}`);
+  return existsSync(file) && readFileSync(file, 'utf8').includes('rule_group=~');
 }
 
 /**
@@ -46,7 +46,7 @@ export function configureFolder(configFile: string, config: Config, isShared = f
   const site = prepareSite(config, file);
   const group = chooseGroup(folder);
   const receivers = listReceivers(config.notify);
-  const isGuest = isShared || hasOwnLabel(folder);
+  const isGuest = isShared || isForExisting(folder);
   const rules = renderRules(config, site, isGuest);
   const destination = { folder, checksumFile: CHECKSUM_FILE, group, isAlwaysRemoved: isDashboard };
   const passwords = preparePasswords(config);

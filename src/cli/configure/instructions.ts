@@ -104,7 +104,7 @@ export function describeAdditions(file: string, config: Config): readonly string
   };
   return [
     'Prometheus: copy the rules in place of any earlier copy, add these lines to prometheus.yml, and reload it.',
-    `The rules only read series with the label cluster=${JSON.stringify(site.cluster)}. For the alerts of hosts.yml, give it to the node_exporter of your servers.`,
+    `For the panels of the hosts, give the label cluster=${JSON.stringify(site.cluster)} to the node_exporter of your servers too.`,
     removeCopies(RULES_FOLDER, '*.yml', '^# Written by .rackwatch configure'),
     `  ${sudo}cp -rT ${inFolder('alerts/rules')} ${RULES_FOLDER}`,
     ...listAccessCommands(file, access),

@@ -1,7 +1,6 @@
-import { createLimits } from '../../checks/framework/limits.ts';
 import type { Config } from '../../config/schema.ts';
 import { toYaml } from '../../rules/yaml.ts';
-import { limitsNotice, withComments } from '../alerts/comments.ts';
+import { withComments } from '../alerts/comments.ts';
 import { generatedNotice } from './shipped.ts';
 import type { Site } from './site.ts';
 import { listRuleFiles } from './site-rules.ts';
@@ -9,9 +8,8 @@ import type { GeneratedFile } from './written-files.ts';
 
 /** @param isShared whether Prometheus and Alertmanager also serve others */
 export function renderRules(config: Config, site: Site, isShared = false): readonly GeneratedFile[] {
-  const limits = createLimits(config.limits);
   return listRuleFiles(config, site, isShared).map((file) => ({
     path: `rules/${file.name}.yml`,
-    text: toYaml([generatedNotice, ...limitsNotice], [withComments(file, limits)]),
+    text: toYaml([generatedNotice], [withComments(file)]),
   }));
 }

@@ -22,7 +22,8 @@ import type { DoctorInput } from './input.ts';
 import { findMutedOutages } from './muted-outages.ts';
 import { reportProbes } from './probes.ts';
 import { type HealthCheck, isOk, type Missing, type Report, type TargetReport } from './report.ts';
-import { compareDelays, listRuleProblems, readLinkedRules } from './rule-problems.ts';
+import { findRouteProblems } from './routes.ts';
+import { listRuleProblems, readLinkedRules } from './rule-problems.ts';
 import { countAllSeries } from './series.ts';
 import { alertsOnDroppedFamilies } from './unmatched/families.ts';
 import { listUnmatched } from './unmatched/index.ts';
@@ -62,10 +63,10 @@ export async function examine(
     missing: [...listFailedCollectors(views, sources), ...listFailedInsights(insightResults, insights)],
     idle_alerts: alertsThatCannotFire,
     unmatched: listUnmatched(input),
-    limits: compareDelays(config, loadedRules),
     rules: [
       ...listRuleProblems(config, loadedRules),
       ...(await findMutedOutages(config, app.delivery.link, loadedRules)),
+      ...(await findRouteProblems(config, app.delivery.link)),
     ],
     without_input: listWithoutInput(input, insightResults, panels, listedAlerts),
     probes: config.sources['probes'] ? reportProbes({ facts, hasSeen }) : [],

@@ -1,5 +1,4 @@
 import { parse } from 'yaml';
-import { RANK } from '../../checks/framework/recordings.ts';
 import { loadLinkOptions } from '../../config/monitoring-access.ts';
 import { type Config, clusterLabelOf } from '../../config/schema.ts';
 import type { AlertmanagerLink } from '../../delivery/alertmanager.ts';
@@ -46,7 +45,7 @@ async function readOutageLabels(
   const cluster = clusterLabelOf(config);
   const ofCluster = (all: readonly Labels[]) => all.find((labels) => labels['cluster'] === cluster) ?? all[0] ?? {};
   const readAlert = async (name: string) => ofCluster((await link.find(name)).map(({ labels }) => labels));
-  const expr = `max without (instance, replica, job, sources) (${RANK})`;
+  const expr = 'max without (instance, replica, job, sources) (rackwatch_alerts_rank)';
   const targets =
     links.prometheus &&
     (await readLabelSets({ url: links.prometheus, ...loadLinkOptions(config, 'prometheus') }, expr));

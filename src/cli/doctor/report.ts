@@ -6,7 +6,6 @@ import type { Layer } from '../../model/watching/layers.ts';
 import type { UnconfiguredSource } from '../alerts/not-configured.ts';
 import type { Duplicate } from './duplicates.ts';
 import type { ProbeReport } from './probes.ts';
-import type { LimitDifference } from './rule-problems.ts';
 import type { SeriesReport } from './series.ts';
 import type { UnmatchedLine } from './unmatched/line.ts';
 import type { WithoutInput } from './without-input.ts';
@@ -44,8 +43,6 @@ export interface Report {
   readonly idle_alerts: readonly AlertsThatCannotFire[];
   /** Lines of the configuration that match nothing. */
   readonly unmatched: readonly UnmatchedLine[];
-  /** Configured delays that differ from the rules loaded in Prometheus; informational. */
-  readonly limits: readonly LimitDifference[];
   /** Why the rules in Prometheus miss faults, or those in Alertmanager mute outages. */
   readonly rules: Report['notifications'];
   /** Alerts and panels whose metrics have no series in this cluster; informational. */

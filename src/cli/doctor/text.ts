@@ -55,7 +55,6 @@ export function renderReport(full: Report, { colour: hasColour, isSingleServer =
     section('Layers in use that rackwatch does not read', report.layers.flatMap(describeLayer)),
     section('Not configured', report.not_configured.map(describeNotConfigured)),
     section('Lines of the configuration that match nothing', report.unmatched.flatMap(describeUnmatchedLine)),
-    section('Limits that differ from the rules in Prometheus', report.limits.map(describeLimit)),
     section(
       'Missing data',
       [...report.missing.flatMap(describeMissing), ...report.untold.flatMap(describeUnreported)],
@@ -277,6 +276,3 @@ const describeDuplicate = ({ jobs, remedy, source }: Duplicate): string[] => [
   `  ${source}_*: from rackwatch, and from the ${jobs.length === 1 ? 'job' : 'jobs'} ${enumerate(jobs)}`,
   `    ${remedy}.`,
 ];
-
-const describeLimit = ({ alert, configured, loaded }: Report['limits'][number]): string =>
-  `  ${alert}: ${configured} s here, ${loaded} s in Prometheus`;

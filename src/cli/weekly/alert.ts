@@ -1,7 +1,7 @@
 import { plainText } from '../../engine/plain-text.ts';
 import type { Digest, Line } from '../../report/digest.ts';
 import type { Week } from '../../report/weeks.ts';
-import { ownLabel } from '../configure/additions.ts';
+import { ownLabel } from '../../rules/faults.ts';
 
 export const REPORT_ALERT = 'WeeklyReport';
 

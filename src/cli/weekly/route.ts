@@ -2,8 +2,8 @@ import { parse } from 'yaml';
 import { plainText } from '../../engine/plain-text.ts';
 import { durationMsOf } from '../../engine/units.ts';
 import { weekAt } from '../../report/weeks.ts';
+import { type Destination, listDestinations } from '../alerts/destinations.ts';
 import { type Integration, listIntegrations } from '../rehearse/integrations.ts';
-import { type Destination, listDestinations } from '../upgrade-check/destinations.ts';
 import { ACTIVE_DAYS, reportLabels } from './alert.ts';
 
 const pagerTypes = ['pagerduty', 'pushover', 'opsgenie', 'victorops', 'incidentio'];

@@ -39,22 +39,6 @@ const mainNames = [
 ];
 export const mainScenarios = isStandalone ? scenarios : mainNames.map(findScenario);
 
-/** No check sees these faults: their alerts have PromQL of their own. */
-export const judgedByPrometheus: ReadonlySet<string> = new Set([
-  'firmware-differs',
-  'event-log-full',
-  'osd-slow',
-  'pool-fills-up',
-  'scrub-paused',
-  'peer-shut',
-  'bad-cable',
-  'switch-port-full',
-  'series-forged',
-  'versions-differ',
-  'agent-gone',
-  'link-busy',
-]);
-
 /** @throws an error that lists all scenarios if the name is unknown */
 export function findScenario(name: string): Scenario {
   const found = scenarios.find((scenario) => scenario.name === name);

@@ -10,6 +10,8 @@ export function decodeHost(page: Buffer): Partial<NodeFacts> {
     hostMemory: readMemory(page),
     hostLoad: readValue(page, 'node_load1'),
     hostBootTime: readValue(page, 'node_boot_time_seconds'),
+    hostClock: readClock(page),
+    hostConnections: readConnections(page),
     hostFilesystems: ifCollected(page, 'filesystem', readFilesystems(page)),
     zpools: ifCollected(page, 'zfs', readZpools(page)),
     arrays: ifCollected(page, 'mdadm', readArrays(page)),
@@ -61,6 +63,20 @@ function readMemory(page: Buffer): NodeFacts['hostMemory'] | undefined {
     zfsCacheBytes: readValue(page, 'node_zfs_arc_size'),
     zfsMinCacheBytes: readValue(page, 'node_zfs_arc_c_min'),
   };
+}
+
+function readClock(page: Buffer): NodeFacts['hostClock'] | undefined {
+  const status = readValue(page, 'node_timex_sync_status');
+  const maxErrorSeconds = readValue(page, 'node_timex_maxerror_seconds');
+  if (status === undefined || maxErrorSeconds === undefined) return undefined;
+  return { isSynchronised: status === 1, maxErrorSeconds };
+}
+
+function readConnections(page: Buffer): NodeFacts['hostConnections'] | undefined {
+  const entries = readValue(page, 'node_nf_conntrack_entries');
+  const limit = readValue(page, 'node_nf_conntrack_entries_limit');
+  if (entries === undefined || !limit) return undefined;
+  return { usedRatio: entries / limit, failedInserts: readValue(page, 'node_nf_conntrack_stat_insert_failed') };
 }
 
 const ignoredTypes = /^(tmpfs|ramfs|rootfs|squashfs|erofs|fuse\.snapfuse)$/;

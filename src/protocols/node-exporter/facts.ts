@@ -24,6 +24,9 @@ export interface NodeFacts extends HwmonFacts {
   readonly hostLoad: number;
   /** In seconds since the epoch. */
   readonly hostBootTime: number;
+  readonly hostClock: { readonly isSynchronised: boolean; readonly maxErrorSeconds: number };
+  /** The kernel's connection tracking table. `failedInserts` counts the packets for which NAT had no free port. */
+  readonly hostConnections: { readonly usedRatio: number; readonly failedInserts: number | undefined };
   /** Without those in memory, and those of instances. */
   readonly hostFilesystems: readonly FilesystemFacts[];
   /** `state` is `online`, `degraded`, `faulted`, `offline`, `removed`, `unavail` or `suspended`. */

@@ -17,11 +17,11 @@ export type LoadedRule = z.output<typeof loadedRule>;
 
 const rulesResponse = z.object({ data: z.object({ groups: z.array(z.object({ rules: z.array(loadedRule) })) }) });
 
-/** The alerting rules. Undefined if Prometheus does not answer. */
+/** Undefined if Prometheus does not answer. */
 export async function readLoadedRules(options: ApiOptions): Promise<readonly LoadedRule[] | undefined> {
   const api = new JsonApi(options);
   try {
-    const response = await api.get('/api/v1/rules?type=alert', AbortSignal.timeout(TIMEOUT_MS));
+    const response = await api.get('/api/v1/rules', AbortSignal.timeout(TIMEOUT_MS));
     return rulesResponse.parse(response).data.groups.flatMap((group) => group.rules);
   } catch {
     return undefined;

@@ -29,10 +29,9 @@ function Runbook({ annotations, labels }: ActiveAlert) {
 export function Alerts({ labels = {} }: { readonly labels?: Readonly<Record<string, string>> }) {
   const page = usePage();
   const { input } = page.result;
-  const hasCard = (alert: ActiveAlert) =>
-    !alert.labels['rehearsal'] && repeatsFinding(alert, input, page.verdict.notVerified);
+  const hasCard = (alert: ActiveAlert) => !alert.labels['rehearsal'] && repeatsFinding(alert, input);
   const alerts = (input.activeAlerts ?? [])
-    .filter((alert) => alert.labels['severity'] !== 'none' && !alert.labels['explained'] && !hasCard(alert))
+    .filter((alert) => alert.labels['severity'] !== 'none' && !hasCard(alert))
     .filter((alert) => Object.entries(labels).every(([label, value]) => alert.labels[label] === value))
     .toSorted((a, b) => rankOf(b) - rankOf(a) || b.startedAtMs - a.startedAtMs);
   if (alerts.length === 0) return null;

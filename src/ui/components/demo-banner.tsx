@@ -56,8 +56,6 @@ export function DemoBanner({ demo }: { readonly demo: DemoControls }) {
             {' '}
             <b>{latestRun.scenario.name}:</b> {step ? step.text : 'starting'}
             {step && [' (', <Time atMs={step.at} />, ')']}
-            {demo.judgedByPrometheus?.has(latestRun.scenario.name) &&
-              '. Only Prometheus detects this fault, so the state below does not change.'}
           </span>
         )}
       </p>

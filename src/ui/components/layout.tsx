@@ -17,7 +17,7 @@ export function lookOfCluster(page: Page | undefined): Look {
   if (!page || page.isOutdated) return 'unknown';
   const { result, verdict } = page;
   if (verdict.state === 'ok' && verdict.acceptedOutages.length > 0) return 'accepted';
-  const hasOnlyAlerts = verdict.state === 'ok' && listUnjudgedAlerts(result.input, verdict.notVerified).length > 0;
+  const hasOnlyAlerts = verdict.state === 'ok' && listUnjudgedAlerts(result.input).length > 0;
   return hasOnlyAlerts ? 'info' : lookOf(verdict);
 }
 

@@ -1,6 +1,7 @@
-import { hasFindings, listAlertSeries } from '../../checks/framework/alert-series.ts';
+import { hasFindings } from '../../checks/framework/definition.ts';
 import type { DatedFinding } from '../../checks/framework/finding.ts';
 import { faultsByName } from '../../checks/index.ts';
+import { identityOf, selectSeries } from '../../verdict/alerts/series.ts';
 import { Alerts } from '../components/alerts.tsx';
 import { Link } from '../components/basics.tsx';
 import { Faults } from '../components/findings.tsx';
@@ -13,15 +14,16 @@ import { urlOf } from '../urls.ts';
 /** An outage keeps its id when its cause changes, and another process may have chosen that id. */
 function findingsOfOutage({ app, findings, query }: Page): readonly DatedFinding[] {
   const id = query.get('outage') ?? '';
-  const open = app.evaluator.openOutages;
-  const outage = open.find((one) => one.id === id) ?? open.find(({ aliases }) => aliases.includes(id));
+  const outage = app.evaluator.openOutages.find((open) => open.id === id);
   return findings.filter(({ thing }) => thing === id || outage?.triggers.has(thing));
 }
 
 function findingsOfAlert({ findings, query, result }: Page, name: string): readonly DatedFinding[] {
-  const isNamed = ([label, value]: readonly [string, string]) => (query.get(label) ?? value) === value;
-  return listAlertSeries(findings, result.input)
-    .filter(({ alert, labels }) => alert === name && Object.entries(labels).every(isNamed))
+  const isNamed = (label: string, value = '') => (query.get(label) ?? value) === value;
+  return [...selectSeries(findings, result.input, () => true).values()]
+    .filter(
+      ({ fault, labels }) => fault.name === name && identityOf(fault).every((label) => isNamed(label, labels[label])),
+    )
     .flatMap((series) => series.findings);
 }
 

@@ -1,17 +1,16 @@
-import { hasFindings } from '../../checks/framework/alert-series.ts';
 import type { FaultDefinition } from '../../checks/framework/definition.ts';
 import { affectsState, type DatedFinding, findingKey } from '../../checks/framework/finding.ts';
 import { absenceAlerts } from '../../checks/members/absence.ts';
 import { timing } from '../../model/timing.ts';
 import type { OutageSeverity } from '../outages/outage.ts';
-import type { FindingSeries } from './series.ts';
+import type { AlertSeries } from './series.ts';
 
 /** Why an alert needs no notification of its own, the least certain first. `pendingOutage`: an outage is about to report it. */
 const inhibitionReasons = ['pendingOutage', 'outage', 'cause', 'maintenance'] as const;
 
 export type InhibitionReason = (typeof inhibitionReasons)[number];
 
-export type FindInhibition = (series: Omit<FindingSeries, 'value'>) => InhibitionReason | undefined;
+type FindInhibition = (series: AlertSeries) => InhibitionReason | undefined;
 
 const urgencyOf = ({ alert }: FaultDefinition): number =>
   ['none', 'info', 'warning', 'critical'].indexOf(alert.severity);
@@ -21,7 +20,7 @@ const rankFor = (finding: DatedFinding, fault: FaultDefinition): number =>
   4 * urgencyOf(fault) + 2 * Number(fault.judgedAs !== undefined) + Number(fault.name === finding.check);
 
 /** The alert that notifies for each finding, by the key of the finding. The alerts of planned work notify for no others. */
-function findPrimaryAlerts(all: readonly FindingSeries[]) {
+function findPrimaryAlerts(all: readonly AlertSeries[]) {
   const primaryAlerts = new Map<string, { fault: FaultDefinition; finding: DatedFinding }>();
   for (const { fault, findings } of all)
     for (const finding of findings.filter(({ planned }) => !planned)) {
@@ -36,10 +35,7 @@ function findPrimaryAlerts(all: readonly FindingSeries[]) {
  * A fault that an absent server can cause counts as its effect if it has begun since, and if rackwatch knows neither
  * another cause nor the server that it depends on, as for a link to an unknown peer.
  */
-function mayFollowAbsence(
-  { fault, findings, labels }: Parameters<FindInhibition>[0],
-  absences: readonly DatedFinding[],
-): boolean {
+function mayFollowAbsence({ fault, findings, labels }: AlertSeries, absences: readonly DatedFinding[]): boolean {
   if (!fault.alert.labels?.maintenance || fault.alert.labels.absent || labels['absent']) return false;
   return findings.every(
     ({ cause, sinceMs }) =>
@@ -52,7 +48,7 @@ function mayFollowAbsence(
  * @param outageSeverityByFinding by the key of the finding
  */
 export function prepareInhibition(
-  all: readonly FindingSeries[],
+  all: readonly AlertSeries[],
   outageSeverityByFinding: ReadonlyMap<string, OutageSeverity>,
 ): FindInhibition {
   const primaryAlerts = findPrimaryAlerts(all);
@@ -66,7 +62,8 @@ export function prepareInhibition(
   };
   const findReason = (fault: FaultDefinition, finding: DatedFinding): InhibitionReason | undefined => {
     const isCritical = fault.alert.severity === 'critical';
-    if (finding.isMaintenance && hasFindings(fault) && !isCritical) return 'maintenance';
+    const isAboutMaintenance = fault.judgedAs === 'MemberInMaintenance';
+    if (finding.isMaintenance && !isAboutMaintenance && !isCritical) return 'maintenance';
     if (hasPrimaryAlert(fault, finding)) return 'cause';
     const severity = outageSeverityByFinding.get(finding.key);
     if (severity === 'pending') return 'pendingOutage';

@@ -1,25 +1,28 @@
 import type { CheckInput } from '../../checks/framework/check.ts';
 import { type DatedFinding, mutedUntilOf } from '../../checks/framework/finding.ts';
-import { durationMsOf, MINUTE_MS } from '../../engine/units.ts';
+import { MINUTE_MS } from '../../engine/units.ts';
 import { timing } from '../../model/timing.ts';
+import type { Verdict } from '../incidents/verdict.ts';
 import type { OutageSeverity } from '../outages/outage.ts';
 import { prepareAlertRebootTest } from '../reboots.ts';
 import type { Startup } from '../startup.ts';
 import { type InhibitionReason, prepareInhibition } from './inhibition.ts';
-import { type FindingSeries, isFault, selectSeries } from './series.ts';
+import { type AlertSeries, isFault, selectSeries } from './series.ts';
+import { type AlertTexts, prepareTexts } from './texts.ts';
 
 /*
- * The lifecycle of a series of `rackwatch_alert`: waiting → exposed. resolved.ts continues with its end. Prometheus adds
- * the `for` of each alert, and nothing else. The timers count elapsed time, so a step of the clock doesn't affect them.
+ * The lifecycle of an alert: waiting → pending → firing. resolved.ts continues with its end. The timers count elapsed
+ * time, so a step of the clock doesn't affect them.
  */
 
-export interface ActiveAlert extends FindingSeries {
-  /** `waiting`: Prometheus doesn't see the series yet. `exposed`: Prometheus counts its `for`. */
-  readonly phase: 'waiting' | 'exposed';
-  /** For how long the alert has been exposed and not inhibited. */
-  readonly activeMs: number;
-  /** `activeMs` has exceeded the `for` of the alert, in this process or in an earlier one. */
-  readonly hasNotified: boolean;
+export interface ActiveAlert extends AlertSeries {
+  /** `waiting`: its delay has not begun. An alert that has fired keeps firing, even if it is inhibited later. */
+  readonly phase: 'waiting' | 'pending' | 'firing';
+  /** For how long the alert has been pending and not inhibited. */
+  readonly pendingMs: number;
+  /** Only while it fires. */
+  readonly texts?: AlertTexts | undefined;
+  readonly textsAgeMs: number;
   /** Why the alert needs no notification. The metrics call it explained. */
   readonly inhibitedBy: InhibitionReason | undefined;
   /** For how long the inhibition still outlasts its reason. */
@@ -34,6 +37,7 @@ export type ActiveAlerts = ReadonlyMap<string, ActiveAlert>;
 
 export interface AlertStep {
   readonly input: CheckInput;
+  readonly verdict: Verdict;
   /** Including those that are switched off. */
   readonly findings: readonly DatedFinding[];
   /** Time since the last update. */
@@ -42,47 +46,70 @@ export interface AlertStep {
   readonly outageSeverityByFinding: ReadonlyMap<string, OutageSeverity>;
 }
 
-export const listExposed = (alerts: ActiveAlerts): readonly ActiveAlert[] =>
-  [...alerts.values()].filter(({ phase }) => phase === 'exposed');
+export const listFiring = (alerts: ActiveAlerts): readonly ActiveAlert[] =>
+  [...alerts.values()].filter(({ phase }) => phase === 'firing');
 
-/** An alert that has notified before a restart. */
-export const resumeAlert = (series: FindingSeries): ActiveAlert => ({
+/** An alert from before a restart. @param pendingMs undefined if it was firing */
+export const resumeAlert = (series: AlertSeries, pendingMs: number | undefined): ActiveAlert => ({
   ...series,
-  phase: 'exposed',
-  activeMs: 0,
-  hasNotified: true,
+  phase: pendingMs === undefined ? 'firing' : 'pending',
+  pendingMs: pendingMs ?? 0,
+  textsAgeMs: 0,
   ...nextInhibition(undefined, undefined, 0),
 });
 
-/** @returns the alerts, and a function that decides in the same way whether an alert with PromQL is inhibited */
-export function nextActiveAlerts(alerts: ActiveAlerts, step: AlertStep) {
-  const { elapsedMs, findings, input } = step;
+/** @param isResolving whether an alert still fires after its fault. If that returns, the alert continues without a delay. */
+export function nextActiveAlerts(
+  alerts: ActiveAlerts,
+  step: AlertStep,
+  isResolving: (key: string) => boolean,
+): ActiveAlerts {
   const current = new Map([
     ...listHiddenByReboot(alerts, step),
     ...listWithoutData(alerts, step),
-    ...selectSeries(findings, input),
+    ...selectSeries(step.findings, step.input),
   ]);
   const findInhibition = prepareInhibition([...current.values()], step.outageSeverityByFinding);
+  const describe = prepareTexts(step.verdict);
   const active = new Map<string, ActiveAlert>();
   for (const [key, series] of current) {
     const last = alerts.get(key);
-    const wasExposed = last?.phase === 'exposed';
-    const phase = wasExposed || isDue(series, input, last ? 0 : elapsedMs) ? 'exposed' : 'waiting';
-    const activeMs = wasExposed && !last.inhibitedBy ? last.activeMs + elapsedMs : 0;
-    const hasNotified = last?.hasNotified === true || activeMs > delayMsOf(series.fault, input.limits);
-    const inhibition = nextInhibition(findInhibition(series), last, elapsedMs);
-    active.set(key, { ...series, phase, activeMs, hasNotified, ...inhibition });
+    const pendingMs = last?.phase === 'pending' && !last.inhibitedBy ? last.pendingMs + step.elapsedMs : 0;
+    const alert = { ...series, ...nextInhibition(findInhibition(series), last, step.elapsedMs), pendingMs };
+    const phase = nextPhase(alert, last, isResolving(key), step);
+    const texts = phase === 'firing' ? nextTexts(last, () => describe(series), step) : { textsAgeMs: 0 };
+    active.set(key, { ...alert, phase, ...texts });
   }
-  return { active, findInhibition };
+  return active;
+}
+
+function nextPhase(
+  alert: Omit<ActiveAlert, 'phase' | 'textsAgeMs'>,
+  last: ActiveAlert | undefined,
+  isResolving: boolean,
+  { elapsedMs, input, startup }: AlertStep,
+): ActiveAlert['phase'] {
+  if (last?.phase === 'firing') return 'firing';
+  if (last?.phase !== 'pending' && !isDue(alert, input, last ? 0 : elapsedMs)) return 'waiting';
+  if (isResolving) return 'firing';
+  // Until its first reads, a new process only has the findings that were stored.
+  if (alert.inhibitedBy || !startup.isComplete) return 'pending';
+  return alert.pendingMs + timing.alert.jitter >= input.limits.delayMsOf(alert.fault.name) ? 'firing' : 'pending';
+}
+
+function nextTexts(last: ActiveAlert | undefined, describe: () => AlertTexts, { elapsedMs, startup }: AlertStep) {
+  const textsAgeMs = (last?.textsAgeMs ?? 0) + elapsedMs;
+  const isRecent = last?.texts && textsAgeMs < timing.alert.keepTexts && startup.isComplete;
+  return isRecent ? { texts: last.texts, textsAgeMs } : { texts: describe(), textsAgeMs: 0 };
 }
 
 /**
- * An alert that has notified stays exposed while a reboot hides its fault. It would otherwise notify again afterwards.
+ * An alert keeps firing while a reboot hides its fault. It would otherwise notify again afterwards.
  * A new process only sees that reboot after its first reads.
  */
-function listHiddenByReboot(alerts: ActiveAlerts, step: AlertStep): Iterable<[string, FindingSeries]> {
+function listHiddenByReboot(alerts: ActiveAlerts, step: AlertStep): Iterable<[string, AlertSeries]> {
   const { findings, input, startup } = step;
-  const notified = [...alerts].filter(([, alert]) => alert.hasNotified && !input.limits.isOff(alert.fault.name));
+  const notified = [...alerts].filter(([, alert]) => alert.phase === 'firing' && !input.limits.isOff(alert.fault.name));
   if (notified.length === 0) return [];
   const isHidden = startup.awaitsReads && !startup.isComplete ? () => true : prepareAlertRebootTest(findings, input);
   const silenced = findings.filter((finding) => mutedUntilOf(finding) || finding.isSwitchedOff);
@@ -91,12 +118,12 @@ function listHiddenByReboot(alerts: ActiveAlerts, step: AlertStep): Iterable<[st
 }
 
 /** An alert stays as it is while its data is missing: after a reload, or if a failed read lacks the facts that selected it. */
-function listWithoutData(alerts: ActiveAlerts, { findings, input }: AlertStep): Iterable<[string, FindingSeries]> {
+function listWithoutData(alerts: ActiveAlerts, { findings, input }: AlertStep): Iterable<[string, AlertSeries]> {
   const lacksData = ({ awaitsFirstRead, oldEvidence }: DatedFinding) =>
     awaitsFirstRead || oldEvidence?.isExpired === false;
   const open = findings.filter((finding) => (lacksData(finding) || isFault(finding)) && !mutedUntilOf(finding));
   const openByKey = new Map(open.map((finding) => [finding.key, finding]));
-  const kept = new Map<string, FindingSeries>();
+  const kept = new Map<string, AlertSeries>();
   for (const [key, series] of alerts) {
     const remaining = series.findings.flatMap((finding) => openByKey.get(finding.key) ?? []);
     const { alert, name } = series.fault;
@@ -107,11 +134,7 @@ function listWithoutData(alerts: ActiveAlerts, { findings, input }: AlertStep): 
   return kept;
 }
 
-/** The `for` of an alert. */
-const delayMsOf = ({ alert, name }: FindingSeries['fault'], limits: CheckInput['limits']): number =>
-  durationMsOf(limits.delayOf(name) ?? alert.for?.[0] ?? '0s');
-
-/** A cause that comes and goes may never last for its own `for`, and would restart the `for` of its effect each time. */
+/** A cause that comes and goes may never last for its own delay, and would restart the delay of its effect each time. */
 const MAX_OUTLIVED_CAUSES = 2;
 
 function nextInhibition(found: InhibitionReason | undefined, last: ActiveAlert | undefined, elapsedMs: number) {
@@ -125,12 +148,12 @@ function nextInhibition(found: InhibitionReason | undefined, last: ActiveAlert |
 }
 
 /**
- * Whether the `for` of the alert may begin. It runs while a finding waits for its confirmation, and must not end first.
+ * Whether the delay of the alert may begin. It runs while a finding waits for its confirmation, and must not end first.
  * @param readIntervalMs for a new series, the time since the last read, and otherwise 0
  */
-function isDue({ fault, findings }: FindingSeries, { limits, nowMs }: CheckInput, readIntervalMs: number): boolean {
-  const hasConfiguredDelay = Boolean(limits.delayOf(fault.name));
-  const delayMs = delayMsOf(fault, limits);
+function isDue({ fault, findings }: AlertSeries, { limits, nowMs }: CheckInput, readIntervalMs: number): boolean {
+  const hasConfiguredDelay = limits.hasOwnDelay(fault.name);
+  const delayMs = limits.delayMsOf(fault.name);
   // The quarter allows for scrapes that are a little late.
   const outlastsDelay = readIntervalMs > 1.25 * Math.max(delayMs, MINUTE_MS);
   if (delayMs > 0 && delayMs < timing.alert.slowReadLimit && outlastsDelay) return false;

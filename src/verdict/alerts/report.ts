@@ -1,42 +1,56 @@
 import { sourcesOfAlert } from '../../checks/framework/alert-inputs.ts';
+import { type FaultDefinition, hasAlert } from '../../checks/framework/definition.ts';
 import { findingKey } from '../../checks/framework/finding.ts';
+import { outage as outageFault } from '../../checks/watching/outage.ts';
 import { timing } from '../../model/timing.ts';
+import type { EndReason } from '../end-reasons.ts';
 import { isOpen, type Outage } from '../outages/outage.ts';
 import type { Evaluation } from '../records.ts';
 import type { EvaluatorState } from '../state.ts';
-import { type Diagnosis, listDiagnoses } from './diagnoses.ts';
-import { type ActiveAlert, listExposed } from './lifecycle.ts';
-import { listWithReason, type ResolvedAlert } from './resolved.ts';
+import { joinSentences } from '../text/outage-texts.ts';
+import type { AlertSeries } from './series.ts';
+import { type AlertTexts, describeState } from './texts.ts';
+
+/** An alert or an outage, as the rules pass it on. */
+export interface FiringAlert extends Pick<AlertSeries, 'fault' | 'labels'> {
+  readonly texts: AlertTexts;
+  /** The fault whose runbook applies. */
+  readonly runbook: string;
+  /** Set once the fault has ended. */
+  readonly endedAtMs?: number | undefined;
+  readonly endReason?: EndReason | undefined;
+}
 
 export type AlertReport = ReturnType<typeof reportAlerts>;
 
 /**
- * All that the rules read about the last update.
+ * All that a scrape says about alerts.
  * @param scraped the sources of a scrape that selects some
  */
 export function reportAlerts(
   state: EvaluatorState,
-  latest: Evaluation,
+  { input, verdict }: Evaluation,
   configured: readonly string[],
   scraped?: readonly string[],
 ) {
-  const { hints, outages, startup, updatedAtMs = 0 } = state;
-  const exposed = listExposed(state.activeAlerts);
-  const resolved = listWithReason(state.resolvedAlerts);
+  const { activeAlerts, outages, resolvingAlerts, startup, updatedAtMs = 0 } = state;
+  const active = [...activeAlerts.values()].filter(({ fault, phase }) => phase !== 'waiting' && hasAlert(fault));
+  const resolving = [...resolvingAlerts.values()].filter(({ fault }) => hasAlert(fault));
+  const isScraped = selectForSources([...active, ...resolving], scraped, configured);
+  const recentOutages = startup.isComplete ? listRecentOutages(outages.all, updatedAtMs) : [];
+  const firing: FiringAlert[] = recentOutages.flatMap((outage) => describeOutage(outage, describeState(verdict)));
+  for (const alert of [...active, ...resolving].filter(isScraped))
+    if (alert.texts) firing.push({ ...alert, texts: alert.texts, runbook: alert.fault.name });
   return {
+    /** Until its start is complete, a process says nothing about alerts, and the rules keep those that fire. */
     isStarting: !startup.isComplete,
-    outages: outages.all,
-    openOutages: listOpenOutages(state),
-    exposedOutages: startup.isComplete ? listExposedOutages(outages.all, updatedAtMs) : [],
-    targets: latest.input.targets,
+    updatedAtMs,
     sources: (scraped ?? configured).toSorted().join(),
-    knowsMembers: configured.includes('lxd') || configured.includes('incus'),
-    alerts: scraped ? selectForSources(exposed, scraped, configured) : exposed,
-    resolved,
-    inhibited: [...hints.inhibited.values()],
-    silenced: [...hints.silenced.values()],
-    periods: [...hints.periods.values()],
-    diagnoses: withResolved(listDiagnoses(latest), resolved),
+    reachedTargets: input.targets.filter(({ up }) => up).length,
+    openOutages: listOpenOutages(state),
+    recentOutages,
+    active: active.filter(isScraped),
+    firing,
   };
 }
 
@@ -44,27 +58,48 @@ export const listOpenOutages = ({ outages, updatedAtMs = 0 }: EvaluatorState): r
   outages.all.filter((outage) => isOpen(outage, updatedAtMs));
 
 /** A new outage replaces a resolved one with the same id. */
-function listExposedOutages(outages: readonly Outage[], nowMs: number): readonly Outage[] {
+function listRecentOutages(outages: readonly Outage[], nowMs: number): readonly Outage[] {
   const recent = outages.filter(({ endedAtMs = nowMs }) => nowMs - endedAtMs < timing.outage.exposeEnded);
   return [...new Map(recent.map((outage) => [outage.id, outage])).values()];
 }
 
-function withResolved(current: readonly Diagnosis[], resolved: readonly ResolvedAlert[]): readonly Diagnosis[] {
-  const all = [...resolved.flatMap(({ diagnosis }) => diagnosis ?? []), ...current];
-  return [
-    ...new Map(all.map((diagnosis) => [JSON.stringify([diagnosis.alert, diagnosis.labels]), diagnosis])).values(),
-  ];
+/** The title and the end of an outage. A closing title is about the return of the servers, so it has that time. */
+export function closingOf({ absence, endedAtMs, texts }: Outage) {
+  const ofReturn = endedAtMs !== undefined && absence?.closingTitle ? absence : undefined;
+  return { title: ofReturn?.closingTitle ?? texts.title, endedAtMs: ofReturn?.returnedAtMs ?? endedAtMs };
 }
 
-/** The alerts about these sources or about no source, and the alerts that notify in their place. */
-function selectForSources(all: readonly ActiveAlert[], scraped: readonly string[], configured: readonly string[]) {
-  const isAboutScraped = ({ fault, labels: { source } }: ActiveAlert) => {
+/** A warning that has become critical keeps firing, because its end would send a closing message. */
+function describeOutage(outage: Outage, verdict: string): readonly FiringAlert[] {
+  const { endReason, id, instance, isCritical, member, sinceMs, texts, wasWarning } = outage;
+  const { endedAtMs, title } = closingOf(outage);
+  const description = joinSentences(texts.hint, texts.action, texts.affected && `Affected: ${texts.affected}`);
+  const severities = isCritical ? ['critical', ...(wasWarning ? ['warning'] : [])] : ['warning'];
+  return severities.map((severity) => ({
+    fault: outageFault,
+    labels: { outage: id, member, ...instance, severity },
+    texts: { summary: title, description, verdict, sinceMs },
+    runbook: texts.check,
+    endedAtMs,
+    endReason,
+  }));
+}
+
+/** Selects the alerts about these sources or about no source, and the alerts that notify in their place. */
+function selectForSources(
+  all: readonly AlertSeries[],
+  scraped: readonly string[] | undefined,
+  configured: readonly string[],
+): (alert: AlertSeries) => boolean {
+  if (!scraped) return () => true;
+  // Checks in the group of LXD also judge the certificates and networks of other sources.
+  const hasMetrics = ({ metrics = [] }: FaultDefinition, name: string) =>
+    metrics.some((metric) => metric.startsWith(`${name}_`));
+  const isAboutScraped = ({ fault, labels: { source } }: AlertSeries) => {
     const sources = (source ? [source] : sourcesOfAlert(fault.alert)).filter((name) => configured.includes(name));
-    // Checks in the file of LXD also judge the certificates and networks of other sources.
-    const hasMetrics = (name: string) => fault.metrics?.some((metric) => metric.startsWith(`${name}_`));
-    return sources.length === 0 || scraped.some((name) => sources.includes(name) || hasMetrics(name));
+    return sources.length === 0 || scraped.some((name) => sources.includes(name) || hasMetrics(fault, name));
   };
   const findings = all.filter(isAboutScraped).flatMap((alert) => alert.findings);
   const keys = new Set(findings.flatMap(({ cause, key }) => (cause ? [key, findingKey(cause)] : key)));
-  return all.filter((alert) => alert.findings.some(({ key }) => keys.has(key)));
+  return (alert) => isAboutScraped(alert) || alert.findings.some(({ key }) => keys.has(key));
 }

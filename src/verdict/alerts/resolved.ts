@@ -1,73 +1,65 @@
-import { identityOf } from '../../checks/framework/alert-series.ts';
 import type { DatedFinding } from '../../checks/framework/finding.ts';
+import { durationMsOf } from '../../engine/units.ts';
 import { timing } from '../../model/timing.ts';
 import { type EndReason, EndReasons } from '../end-reasons.ts';
-import type { Evaluation } from '../records.ts';
-import { type Diagnosis, listDiagnoses } from './diagnoses.ts';
-import { type FindingSeries, keyOfSeries, selectSeries } from './series.ts';
+import { type ActiveAlerts, type AlertStep, listFiring } from './lifecycle.ts';
+import { type AlertSeries, keyOfSeries } from './series.ts';
+import { type AlertTexts, prepareTexts } from './texts.ts';
 
-/* The end of the lifecycle of an alert: exposed → resolved → deleted. A resolved alert has the reason for its closing message. */
+/* The end of the lifecycle of an alert: firing → resolving → deleted. It still fires while it is resolving. */
 
-export interface ResolvedAlert extends FindingSeries {
-  /** Time since the alert was resolved. */
+export interface ResolvingAlert extends AlertSeries {
+  readonly texts: AlertTexts;
+  /** The first update without the fault. */
+  readonly endedAtMs: number;
+  /** For how long scrapes have been able to see that end. */
   readonly ageMs: number;
-  /** The keys of all findings in the last update that exposed the alert. */
+  /** The keys of all findings in the last update that had the fault. */
   readonly knownKeys: ReadonlySet<string>;
-  /** Prometheus renders all annotations again when it takes over the reason, and some titles need the diagnosis. */
-  readonly diagnosis?: Diagnosis | undefined;
+  /** For the closing message. */
   readonly endReason?: EndReason | undefined;
 }
 
 /** By `keyOfSeries`. */
-export type ResolvedAlerts = ReadonlyMap<string, ResolvedAlert>;
+export type ResolvingAlerts = ReadonlyMap<string, ResolvingAlert>;
 
-interface ResolveStep extends Evaluation {
-  readonly elapsedMs: number;
-  readonly exposed: readonly FindingSeries[];
-  /** Undefined in the first update of a process. */
-  readonly previous: (Evaluation & { readonly exposed: readonly FindingSeries[] }) | undefined;
+interface ResolveStep extends AlertStep {
+  readonly before: ActiveAlerts;
+  readonly active: ActiveAlerts;
   /** They may be from before a restart. */
   readonly previousFindings: readonly DatedFinding[];
 }
 
-export function nextResolvedAlerts(alerts: ResolvedAlerts, step: ResolveStep): ResolvedAlerts {
-  const { elapsedMs, exposed, input, previous, previousFindings, verdict } = step;
-  const exposedKeys = new Set(exposed.map(keyOfSeries));
-  const isGone = (series: FindingSeries) => !exposedKeys.has(keyOfSeries(series));
-  const exposedBefore = previous?.exposed ?? [...selectSeries(previousFindings, input).values()];
-  const aged = [...alerts.values()].map((alert) => ({ ...alert, ageMs: alert.ageMs + elapsedMs }));
-  const kept = aged.filter((alert) => isGone(alert) && alert.ageMs < timing.alert.keepResolved);
-  const all = [...kept, ...resolve(exposedBefore.filter(isGone), step)];
+export function nextResolvingAlerts(alerts: ResolvingAlerts, step: ResolveStep): ResolvingAlerts {
+  const { active, before, elapsedMs, input, startup, verdict } = step;
+  const isGone = (series: AlertSeries) => active.get(keyOfSeries(series))?.phase !== 'firing';
+  const aged = [...alerts.values()].map((alert) => ({
+    ...alert,
+    ageMs: alert.ageMs + (startup.isComplete ? elapsedMs : 0),
+  }));
+  const kept = aged.filter((alert) => isGone(alert) && alert.ageMs + timing.alert.jitter < keepMsOf(alert));
+  const all = [...kept, ...resolve(listFiring(before).filter(isGone), step)];
   if (all.length === 0) return new Map();
   // The sources show a repair one by one, so each update looks for the reason again.
   const reasons = new EndReasons(input, verdict);
   return new Map(all.map((alert) => [keyOfSeries(alert), { ...alert, endReason: findReason(alert, reasons) }]));
 }
 
-function resolve(
-  gone: readonly FindingSeries[],
-  { previous, previousFindings }: ResolveStep,
-): readonly ResolvedAlert[] {
+const keepMsOf = ({ fault: { alert } }: AlertSeries): number =>
+  alert.keepFiringFor ? durationMsOf(alert.keepFiringFor[0]) : timing.alert.keepFiring;
+
+function resolve(gone: ReturnType<typeof listFiring>, step: ResolveStep): readonly ResolvingAlert[] {
   if (gone.length === 0) return [];
-  const knownKeys = new Set(previousFindings.map(({ key }) => key));
-  const diagnoses = previous ? listDiagnoses(previous) : [];
-  const byIdentity = new Map(
-    diagnoses.map((entry) => [JSON.stringify([entry.alert, Object.values(entry.labels)]), entry]),
-  );
-  return gone.map(({ fault, findings, labels, value }) => {
-    const identity = (identityOf(fault) ?? []).map((name) => labels[name]);
-    const diagnosis = byIdentity.get(JSON.stringify([fault.name, identity]));
-    return { fault, findings, labels, value, ageMs: 0, knownKeys, diagnosis };
+  const knownKeys = new Set(step.previousFindings.map(({ key }) => key));
+  const describe = prepareTexts(step.verdict);
+  return gone.map(({ fault, findings, labels, texts, value }) => {
+    const series = { fault, findings, labels, value };
+    return { ...series, texts: texts ?? describe(series), endedAtMs: step.input.nowMs, ageMs: 0, knownKeys };
   });
 }
 
-function findReason({ endReason, fault, findings, knownKeys }: ResolvedAlert, reasons: EndReasons) {
-  // An alert that was resolved before a restart has no findings to judge, and keeps its stored reason.
+function findReason({ endReason, fault, findings, knownKeys }: ResolvingAlert, reasons: EndReasons) {
+  // An alert that was resolving before a restart has no findings to judge, and keeps its stored reason.
   if (findings.length === 0) return endReason;
   return reasons.findMuting(findings) ?? reasons.findRecovery(findings, fault.judgedAs ? 'any' : 'all', knownKeys);
 }
-
-export const listWithReason = (alerts: ResolvedAlerts) =>
-  [...alerts.values()].filter(
-    (alert): alert is ResolvedAlert & { endReason: EndReason } => alert.endReason !== undefined,
-  );

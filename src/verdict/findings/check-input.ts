@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import type { CheckInput, StateProblems } from '../../checks/framework/check.ts';
 import { advanceCounts } from '../../checks/framework/counts.ts';
-import type { Limits } from '../../checks/framework/template.ts';
+import type { Limits } from '../../checks/framework/limit.ts';
 import { counters } from '../../checks/index.ts';
 import { toWatchedTarget } from '../../checks/watching/targets.ts';
 import type { ConfiguredInsight } from '../../config/load.ts';
@@ -14,6 +14,8 @@ import { routes } from '../../insights/routes.ts';
 import { configuredServices } from '../../insights/services.ts';
 import { survival } from '../../insights/survival.ts';
 import type { ServerMembers } from '../../model/redundancy/survival/server-members.ts';
+import { osdLosses } from '../../model/redundancy/survival/storage.ts';
+import { listLosses } from '../../model/redundancy/survival.ts';
 import { routeFaults } from '../../model/routing/routes.ts';
 import { listLayers } from '../../model/watching/layers.ts';
 import { samplesOf } from '../../usage/samples.ts';
@@ -33,6 +35,7 @@ export interface InputSettings {
     readonly alerts: CheckInput['activeAlerts'];
     readonly files?: CheckInput['runningFiles'];
   };
+  readonly readProcessHealth?: (() => CheckInput['process']) | undefined;
   readonly ownCertificates?: CheckInput['ownCertificates'];
   /** The profiles of all sources, by source name. */
   readonly profiles: ReadonlyMap<string, SourceProfile>;
@@ -53,6 +56,7 @@ export function createCheckInput(
   const { facts, nowMs } = known;
   const { countedSinceMs } = state;
   const findings = previousFindingsOf(state);
+  const derived = { ...deriveRedundancy(insights, known), process: settings.readProcessHealth?.() };
   return {
     limits,
     setup,
@@ -65,19 +69,25 @@ export function createCheckInput(
     targets: views.map(toWatchedTarget(profiles)),
     layers: listLayers(facts, { sources: views.map(({ source }) => source), notMonitored }),
     countedSinceMs,
-    counts: advanceCounts(state.counts, counters, { facts, findings, nowMs, samples: samplesOf(views) }),
-    ...deriveServices(insights, known),
+    counts: advanceCounts(state.counts, counters, { ...derived, facts, findings, nowMs, samples: samplesOf(views) }),
+    ...derived,
     servers: serverMembersOf(insights),
     ...deriveRouteFaults(insights, facts),
   };
 }
 
-export function deriveServices(
+export function deriveRedundancy(
   insights: Insights,
   { facts, hasSeen, nowMs }: Pick<CheckInput, 'facts' | 'hasSeen' | 'nowMs'>,
-): Pick<CheckInput, 'services' | 'rows'> {
+) {
   const services = configuredServices({ facts, nowMs, hasSeen, configs: configsOf(insights) });
-  return { services, rows: configOf(insights, redundancy) ? services.rows : [] };
+  const usableRatio = configOf(insights, survival)?.usable_ratio;
+  return {
+    services,
+    rows: configOf(insights, redundancy) ? services.rows : [],
+    losses: usableRatio ? listLosses(facts, services, usableRatio) : [],
+    osdLosses: usableRatio ? osdLosses(facts, usableRatio) : [],
+  };
 }
 
 export function deriveRouteFaults(insights: Insights, facts: FactsView) {

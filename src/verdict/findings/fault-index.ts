@@ -1,17 +1,17 @@
-import { expressionsOf, sourcesOf, sourcesOfAlert } from '../../checks/framework/alert-inputs.ts';
+import { sourcesOf, sourcesOfAlert } from '../../checks/framework/alert-inputs.ts';
 import type { FaultDefinition } from '../../checks/framework/definition.ts';
-import { type MetricNames, metricNamesIn } from '../../checks/framework/metric-names.ts';
+import { metricsOf } from '../../checks/framework/metric-names.ts';
 import { faults as allFaults } from '../../checks/index.ts';
 import type { InputName } from '../../model/watching/not-verified/item.ts';
 import type { Feature } from '../../model/watching/not-verified/setup.ts';
 
 export type Faults = readonly FaultDefinition[];
 
-/** The alerts of the file `hosts` work without a source, but are about the members. */
+/** The alerts of the group `hosts` are about the members. */
 export const sourcesOfFault = ({ alert }: FaultDefinition): readonly string[] =>
-  alert.file === 'hosts' ? [...sourcesOf('lxd'), 'node'] : sourcesOfAlert(alert);
+  alert.group === 'hosts' ? [...sourcesOf('lxd'), 'node'] : sourcesOfAlert(alert);
 
-/** Finds the faults that need an input. The answers are cached, because rendering the PromQL takes longer than a scrape. */
+/** Finds the faults that need an input. The answers are cached, because each verdict asks again. */
 export function indexFaults(faults: Faults) {
   const answers = new Map<string, Faults>();
   const select = (key: string, isSelected: (fault: FaultDefinition) => boolean | undefined): Faults => {
@@ -19,15 +19,9 @@ export function indexFaults(faults: Faults) {
     answers.set(key, selected);
     return selected;
   };
-  let metricsByFault: ReadonlyMap<FaultDefinition, MetricNames> | undefined;
-  const reads = (fault: FaultDefinition, metric: string) => {
-    metricsByFault ??= new Map(
-      faults.map((definition) => [definition, metricNamesIn(expressionsOf(definition).join('\n'))]),
-    );
-    return metricsByFault.get(fault)?.has(metric);
-  };
+  const reads = (fault: FaultDefinition, metric: string) => metricsOf(fault).includes(metric);
   return {
-    withoutCheck: faults.filter(({ check, judgedAs, name }) => !check && !judgedAs && name !== 'Outage'),
+    withoutCheck: faults.filter(({ rule }) => rule),
     ofInput: (name: InputName) => select(`input ${name}`, ({ inputs }) => inputs?.includes(name)),
     ofSource: (name: string) => select(`source ${name}`, (fault) => sourcesOfFault(fault).includes(name)),
     ofMetrics: (names: readonly string[]) =>

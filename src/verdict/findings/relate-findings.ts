@@ -1,6 +1,6 @@
 import { findCauses } from '../../checks/framework/causes.ts';
 import { type DatedFinding, type FindingId, findingKey, isCritical, isWorse } from '../../checks/framework/finding.ts';
-import type { Limits } from '../../checks/framework/template.ts';
+import type { Limits } from '../../checks/framework/limit.ts';
 import { findEarlierFaults } from '../../checks/members/earlier-faults.ts';
 import { type AcceptanceList, covers } from '../silences/acceptances/acceptance.ts';
 import type { WorkScope } from '../silences/planned-work/work-scope.ts';

@@ -157,7 +157,7 @@ export function computeVerdict(
   return {
     state,
     isMaintenance,
-    ...describeCluster({ state, isMaintenance, groups, acceptedOutages, availability, notVerified }, findings, input),
+    ...describeCluster({ state, isMaintenance, groups, acceptedOutages, availability }, findings, input),
     sinceMs: startOfState(state, groups) ?? (previous?.state === state ? previous.sinceMs : nowMs),
     atMs: nowMs,
     incidents,
@@ -279,7 +279,7 @@ function describeFaults(summary: Summary, incidents: readonly Incident[]): Texts
 }
 
 function describeCluster(
-  verdict: Summary & Pick<Verdict, 'groups' | 'acceptedOutages' | 'availability' | 'notVerified'>,
+  verdict: Summary & Pick<Verdict, 'groups' | 'acceptedOutages' | 'availability'>,
   findings: readonly DatedFinding[],
   input: CheckInput,
 ): Texts {
@@ -289,7 +289,7 @@ function describeCluster(
   const accepted = describeAcceptedOutages(verdict.acceptedOutages);
   if (verdict.state === 'ok') {
     const waiting = describeWaiting(verdict.availability, verdict.acceptedOutages, findings);
-    return only(describeWithoutFaults(input, listUnjudgedAlerts(input, verdict.notVerified), [accepted, waiting]));
+    return only(describeWithoutFaults(input, listUnjudgedAlerts(input), [accepted, waiting]));
   }
   const add = (text: string, clause: string | undefined) => (clause ? `${text} ${capitalized(clause)}.` : text);
   const { headline, sentence } = describeFaults(verdict, headlineGroups(verdict.groups));

@@ -1,14 +1,12 @@
 import { timing } from '../../model/timing.ts';
 import { type Incident, mergeIncidents } from '../incidents/incidents.ts';
 import { isLostInstance } from '../incidents/states/availability.ts';
-import { isMajor, isServerTrigger } from '../incidents/urgency.ts';
+import { isServerTrigger } from '../incidents/urgency.ts';
 import { textsOf } from '../text/outage-texts.ts';
 import type { Candidate } from './match.ts';
 import { hasReturned, type Outage, type OutageDescription } from './outage.ts';
 
-/* Which texts, causes and aliases an outage takes over from its incidents. */
-
-const MAX_ALIASES = 100;
+/* Which texts and causes an outage takes over from its incidents. */
 
 /** Merges the incidents into one. An incident that an earlier outage has reported does not lead. */
 export function mergeCandidates(candidates: readonly Candidate[]): Incident {
@@ -21,12 +19,10 @@ export function describeOutage(incident: Incident, otherOutages: readonly Outage
   const { findings, losses } = incident;
   const taken = new Set([...new Set(otherOutages)].flatMap(({ causes }) => [...causes]));
   const causes = findings.filter(({ cause, isMaintenance, thing }) => !cause && !isMaintenance && !taken.has(thing));
-  const byLikelyId = [...findings.filter(isMajor), ...causes, ...findings];
   return {
     texts: textsOf(incident),
     describedAtMs: nowMs,
     causes: new Set(causes.map(({ thing }) => thing)),
-    aliases: [...new Set(byLikelyId.map(({ thing }) => thing))].slice(0, MAX_ALIASES),
     lost: new Set(losses.filter(isLostInstance).map(({ name }) => name)),
   };
 }
@@ -51,6 +47,5 @@ export function nextDescription(
   const isTitleTooNew =
     next.texts.title !== outage.texts.title && nowMs - outage.describedAtMs < timing.outage.titleChange;
   if (!isGrowing && isTitleTooNew) return { growsUntilMs };
-  const aliases = [...new Set([...outage.aliases, ...next.aliases])].slice(0, 2 * MAX_ALIASES);
-  return { ...next, aliases, growsUntilMs };
+  return { ...next, growsUntilMs };
 }

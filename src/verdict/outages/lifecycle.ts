@@ -1,6 +1,6 @@
-import type { AlertSeries } from '../../checks/framework/alert-series.ts';
 import { type DatedFinding, isAbsence } from '../../checks/framework/finding.ts';
 import { timing } from '../../model/timing.ts';
+import { instanceOf } from '../alerts/series.ts';
 import { isUrgent } from '../incidents/urgency.ts';
 import { findingsOf } from '../incidents/verdict.ts';
 import { listRebootFindings, prepareOutageRebootTest } from '../reboots.ts';
@@ -26,8 +26,6 @@ export interface OutageStep extends Evaluation {
   /** Time since the last update. */
   readonly elapsedMs: number;
   readonly startup: Startup;
-  /** The alerts of the current findings. Their delays in `limits` also apply to outages. */
-  readonly series: readonly AlertSeries[];
 }
 
 export interface OutageUpdate {
@@ -64,6 +62,7 @@ export function nextOutages(state: OutageState, step: OutageStep): OutageUpdate 
 
   const findEndReason = prepareEndReasons(step);
   for (const outage of outages) Object.assign(outage, findEndReason(outage));
+  for (const outage of outages) if (startup.isComplete && !outage.isCritical) outage.wasWarning = true;
 
   return {
     state: { all: outages, pendingTriggers: pending.timers, escalations, bootQueues: boot.timers },
@@ -141,6 +140,7 @@ function begin(candidates: readonly Candidate[], { input, outages, pending, verd
   const outage: OutageDraft = {
     id: findFreeId(leader.thing, listOpen(outages, nowMs)),
     member: leader.member ?? '',
+    instance: instanceOf(leader),
     isCritical: isUrgent(incident),
     sinceMs: (unmatched.length > 0 ? mergeCandidates(unmatched) : leader).sinceMs,
     growsUntilMs: pending.startOf(candidates) + timing.outage.groupWindow,

@@ -1,5 +1,6 @@
 import type { DatedFinding } from '../../checks/framework/finding.ts';
 import { timing } from '../../model/timing.ts';
+import type { InstanceLabels } from '../alerts/series.ts';
 import type { EndReason } from '../end-reasons.ts';
 import type { OutageTexts } from '../text/outage-texts.ts';
 
@@ -9,8 +10,12 @@ export interface Outage extends OutageDescription {
   readonly id: string;
   /** The server of that thing, or empty. */
   readonly member: string;
+  /** Set if that thing is an instance, or is in one. */
+  readonly instance?: InstanceLabels | undefined;
   /** A critical outage never becomes a warning again. */
   readonly isCritical: boolean;
+  /** Whether scrapes have seen it as a warning. */
+  readonly wasWarning?: boolean | undefined;
   readonly sinceMs: number;
   /** Faults that begin until this time belong to the same event. */
   readonly growsUntilMs: number;
@@ -32,8 +37,6 @@ export interface OutageDescription {
   readonly describedAtMs: number;
   /** Ids of things. */
   readonly causes: ReadonlySet<string>;
-  /** The ids that another process may have given to the outage. */
-  readonly aliases: readonly string[];
   /** Names of the instances that are down. */
   readonly lost: ReadonlySet<string>;
 }

@@ -1,4 +1,3 @@
-import type { AlertSeries } from '../../checks/framework/alert-series.ts';
 import type { CheckInput } from '../../checks/framework/check.ts';
 import type { DatedFinding } from '../../checks/framework/finding.ts';
 import { timing } from '../../model/timing.ts';
@@ -24,17 +23,13 @@ export class PendingTriggers {
   /** The delay that the owner has set for a trigger. */
   readonly #configuredDelayOf: ReturnType<typeof indexDelays>;
 
-  constructor(
-    earlierTimers: Timers,
-    candidates: readonly Candidate[],
-    { input, series, verdict }: Evaluation & { readonly series: readonly AlertSeries[] },
-  ) {
+  constructor(earlierTimers: Timers, candidates: readonly Candidate[], { input, verdict }: Evaluation) {
     this.#earlierTimers = earlierTimers;
     this.#candidates = candidates;
     this.#unconfirmed = listUnconfirmedTriggers(findingsOf(verdict));
     this.#undecided = listUndecidedTriggers(findingsOf(verdict), input);
     this.#input = input;
-    this.#configuredDelayOf = indexDelays(candidates.length > 0 ? series : [], input.limits);
+    this.#configuredDelayOf = indexDelays(candidates.length > 0 ? findingsOf(verdict) : [], input);
     this.timers = this.#listTimers();
   }
 

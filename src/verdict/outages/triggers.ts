@@ -1,13 +1,10 @@
-import { type AlertSeries, hasFindings } from '../../checks/framework/alert-series.ts';
 import type { CheckInput } from '../../checks/framework/check.ts';
 import type { DatedFinding } from '../../checks/framework/finding.ts';
-import type { Limits } from '../../checks/framework/template.ts';
-import { faultsByName } from '../../checks/index.ts';
-import { durationMsOf } from '../../engine/units.ts';
 import { instanceName } from '../../model/instances/index-of-instances.ts';
 import { movingGateways } from '../../model/network/moving-gateways.ts';
 import { listProbes } from '../../model/probes/probes.ts';
 import { thingId } from '../../model/things.ts';
+import { selectSeries } from '../alerts/series.ts';
 import type { Incident } from '../incidents/incidents.ts';
 import { isLostInstance } from '../incidents/states/availability.ts';
 import { isCriticalAlert, isMajor, isUrgent, mayBeWanted } from '../incidents/urgency.ts';
@@ -102,17 +99,15 @@ export function leaderOf(trigger: DatedFinding, { triggers: [first = trigger] }:
 }
 
 /** Returns a function that looks up the delay that `limits` sets for the most severe alerts of a trigger. */
-export function indexDelays(series: readonly AlertSeries[], limits: Limits) {
+export function indexDelays(all: readonly DatedFinding[], input: CheckInput) {
+  const { limits } = input;
   const alerts = new Map<string, string[]>();
-  for (const { alert, findings } of series) {
-    const fault = faultsByName.get(alert);
-    if (fault && hasFindings(fault))
-      for (const key of findings.flatMap(keysOf)) alerts.getOrInsert(key, []).push(alert);
-  }
+  for (const { fault, findings } of selectSeries(all, input).values())
+    for (const key of findings.flatMap(keysOf)) alerts.getOrInsert(key, []).push(fault.name);
   return (trigger: DatedFinding): number | undefined => {
     const all = keysOf(trigger).flatMap((key) => alerts.get(key) ?? []);
     const worst = all.some(isCriticalAlert) ? all.filter(isCriticalAlert) : [trigger.check];
-    const delays = worst.map((alert) => limits.delayOf(alert)).filter((delay) => delay !== undefined);
-    return delays.length > 0 ? Math.min(...delays.map(durationMsOf)) : undefined;
+    const delays = worst.filter(limits.hasOwnDelay).map(limits.delayMsOf);
+    return delays.length > 0 ? Math.min(...delays) : undefined;
   };
 }

@@ -58,14 +58,15 @@ export class LastVerdict {
 
 /** Omits what changes at each read, such as measured values in texts, and the count of the writes of a healthy Ceph. */
 function describeChanges(stored: StoredVerdict): string {
-  const { counts = [], endedAlerts, notifiedAlerts, outages, switchedOff = [], verdict } = stored;
+  const { counts = [], notifiedAlerts, outages, pendingAlerts, resolvingAlerts, switchedOff = [], verdict } = stored;
   const findings = [...findingsOf(verdict), ...switchedOff];
   const checks = new Set<string>(findings.map(({ check }) => check));
   return JSON.stringify([
     findings.map(({ items, key, oldEvidence, sinceMs, state }) => [key, state, sinceMs, items, oldEvidence?.unread]),
-    counts.filter(({ check }) => checks.has(check)).map(({ sinceMs }) => sinceMs),
+    counts.filter(({ check, readings }) => checks.has(check) && !readings).map(({ sinceMs }) => sinceMs),
     outages?.list.map(({ endedAtMs, id, isCritical }) => [id, isCritical, endedAtMs]),
-    endedAlerts?.map(({ ending }) => ending.reason),
+    resolvingAlerts?.map(({ ending }) => ending?.reason),
     notifiedAlerts?.length,
+    pendingAlerts?.length,
   ]);
 }

@@ -14,6 +14,10 @@ const checksOf = (findings: readonly DatedFinding[]) => new Set<string>(findings
 
 const isOfSystem = ({ counts, isOfRackwatch }: Counter): boolean => counts === 'increase' && !isOfRackwatch;
 
+/** The next reads replace such counts. */
+const isShortLived = ({ counts, isStored }: Counter): boolean =>
+  !isStored && (counts === 'value' || counts === 'readings');
+
 /** Keeps the file of a very large cluster within its limits. */
 const MAX_WITHOUT_STEPS = 5000;
 
@@ -22,8 +26,8 @@ export function storeCounts(counts: Counts, findings: readonly DatedFinding[]): 
   const withFindings = checksOf(findings);
   const stored: StoredCount[] = [];
   for (const { check, name } of faults) {
-    if (!check?.counter) continue;
-    const room = isOfSystem(check.counter) || withFindings.has(name) ? MAX_WITHOUT_STEPS : 0;
+    if (!check?.counter || isShortLived(check.counter)) continue;
+    const room = isOfSystem(check.counter) || check.counter.isStored || withFindings.has(name) ? MAX_WITHOUT_STEPS : 0;
     for (const [index, count] of countsOf(counts, check.counter).entries())
       if (count.steps.length > 0 || index < room) stored.push({ ...count, check: name });
   }
@@ -45,7 +49,7 @@ export function restoreCounts(
     const counter = faultsByName.get(check)?.check?.counter;
     const mayBeOfFinding = withFindings.has(check) && (count.steps.length > 0 || count.keys.length === 0);
     if (!counter || (!mayBeOfFinding && absentMs > 60_000 * counter.windowMinutes)) continue;
-    const isPaused = mayBeOfFinding && !isOfSystem(counter);
+    const isPaused = mayBeOfFinding && !isOfSystem(counter) && !counter.isStored;
     const shifted = shiftCount(count, isPaused ? absentMs : Math.min(0, absentMs));
     const ofCounter = counts.getOrInsertComputed(counter, () => new Map<string, Count>());
     ofCounter.set(idOfCount(count.keys), { ...shifted, isStored: true });

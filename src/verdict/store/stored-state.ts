@@ -1,19 +1,16 @@
 import { needsEvidence } from '../../checks/framework/evidence.ts';
 import type { DatedFinding } from '../../checks/framework/finding.ts';
-import { faultsByName } from '../../checks/index.ts';
 import { HOUR_MS } from '../../engine/units.ts';
 import { timing } from '../../model/timing.ts';
-import { type ActiveAlerts, resumeAlert } from '../alerts/lifecycle.ts';
-import { listWithReason, type ResolvedAlert, type ResolvedAlerts } from '../alerts/resolved.ts';
-import { keyOfSeries } from '../alerts/series.ts';
 import { allFindingsOf, type PreviousVerdict, shiftVerdict } from '../incidents/verdict.ts';
 import type { Outage, OutageState, Timers } from '../outages/outage.ts';
 import { pauseRecoveries } from '../silences/acceptances/recoveries.ts';
 import { type EvaluatorState, emptyState, previousFindingsOf, shiftOutages } from '../state.ts';
+import { restoreAlerts, storeAlerts } from './stored-alerts.ts';
 import { restoreCounts, storeCounts } from './stored-counts.ts';
 import type { StoredOutage, StoredVerdict } from './verdict-format.ts';
 
-/* What survives a restart, and under which names. Hints, and alerts that have not notified, are computed again. */
+/* What survives a restart, and under which names. */
 
 /** Undefined until this process has a verdict of its own. */
 export function storeState(state: EvaluatorState): StoredVerdict | undefined {
@@ -28,12 +25,7 @@ export function storeState(state: EvaluatorState): StoredVerdict | undefined {
     countedSinceMs,
     outages: { list: outages.all.map(storeOutage), waits: storeTimers(outages) },
     recoveries: [...pauseRecoveries(state.recoveries).values()],
-    endedAlerts: listWithReason(state.resolvedAlerts).map(({ endReason, fault, labels }) => ({
-      alert: fault.name,
-      labels,
-      ending: endReason,
-    })),
-    ...storeNotifiedAlerts(state),
+    ...storeAlerts(state),
   };
 }
 
@@ -61,10 +53,7 @@ export function restoreState(stored: StoredVerdict | undefined, nowMs: number): 
     unread: stored.unread ?? [],
     recoveries: new Map(stored.recoveries?.map((recovery) => [recovery.key, recovery])),
     outages: absentMs < 0 ? shiftOutages(outages, absentMs) : outages,
-    // After a longer absence, they may have been closed, and would notify again during the first reads.
-    activeAlerts: absentMs < timing.reboot.max ? restoreNotifiedAlerts(stored, findings) : new Map(),
-    // Prometheus may not have scraped their reasons before the last process stopped.
-    resolvedAlerts: restoreResolvedAlerts(absentMs < HOUR_MS ? stored.endedAlerts : []),
+    ...restoreAlerts(stored, findings, absentMs),
   };
 }
 
@@ -138,49 +127,4 @@ function restoreTimers(waits: Waits): Omit<OutageState, 'all'> {
     );
   const pendingTriggers = new Map(waits.filter(([key]) => !key.startsWith(ESCALATION) && !key.startsWith(BOOT_QUEUE)));
   return { pendingTriggers, escalations: ofPrefix(ESCALATION), bootQueues: ofPrefix(BOOT_QUEUE) };
-}
-
-function storeNotifiedAlerts(state: EvaluatorState): Pick<StoredVerdict, 'notifiedAlerts' | 'hiddenFindings'> {
-  const notified = [...state.activeAlerts.values()].filter(({ hasNotified }) => hasNotified);
-  if (notified.length === 0) return {};
-  const stored = new Set(previousFindingsOf(state).map(({ key }) => key));
-  return {
-    notifiedAlerts: notified.map(({ fault, findings, labels, value }) => ({
-      alert: fault.name,
-      labels,
-      value,
-      findings: findings.map(({ key }) => key),
-    })),
-    hiddenFindings: notified.flatMap(({ findings }) => findings).filter(({ key }) => !stored.has(key)),
-  };
-}
-
-function restoreNotifiedAlerts(stored: StoredVerdict, ofVerdict: readonly DatedFinding[]): ActiveAlerts {
-  const { hiddenFindings = [], notifiedAlerts = [] } = stored;
-  const byKey = new Map([...hiddenFindings, ...ofVerdict].map((finding) => [finding.key, finding]));
-  const alerts = notifiedAlerts.flatMap(({ alert, findings: keys, labels, value }) => {
-    const fault = faultsByName.get(alert);
-    const findings = keys.flatMap((key) => byKey.get(key) ?? []);
-    return fault && findings.length > 0 ? resumeAlert({ fault, labels, value, findings }) : [];
-  });
-  return new Map(alerts.map((alert) => [keyOfSeries(alert), alert]));
-}
-
-function restoreResolvedAlerts(stored: StoredVerdict['endedAlerts'] = []): ResolvedAlerts {
-  const alerts = new Map<string, ResolvedAlert>();
-  for (const { alert, ending, labels } of stored) {
-    const fault = faultsByName.get(alert);
-    if (!fault) continue;
-    const resolved = {
-      fault,
-      labels,
-      endReason: ending,
-      findings: [],
-      value: 1,
-      ageMs: 0,
-      knownKeys: new Set<string>(),
-    };
-    alerts.set(keyOfSeries(resolved), resolved);
-  }
-  return alerts;
 }

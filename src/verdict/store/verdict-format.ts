@@ -2,6 +2,7 @@ import * as z from 'zod';
 import { type DatedFinding, findingStates, verdictStates } from '../../checks/framework/finding.ts';
 import { clusterParts } from '../../engine/cluster-part.ts';
 import { opaqueThing } from '../../model/things.ts';
+import type { AlertTexts } from '../alerts/texts.ts';
 import { type EndReason, endReasons } from '../end-reasons.ts';
 import type { PreviousVerdict } from '../incidents/verdict.ts';
 import type { Outage } from '../outages/outage.ts';
@@ -111,6 +112,7 @@ const countSchema = z.object({
   value: z.union([z.number(), z.string()]),
   sinceMs: time,
   steps: z.array(z.object({ atMs: time, size: z.number() })).readonly(),
+  readings: optional(z.array(z.object({ atMs: time, value: z.number() })).readonly()),
 });
 
 export type StoredCount = z.output<typeof countSchema>;
@@ -128,7 +130,9 @@ export interface StoredOutage extends Omit<Outage, 'endReason' | 'triggers' | 's
 const outageSchema = z.object({
   id: z.string(),
   member: z.string(),
+  instance: optional(z.object({ project: z.string(), name: z.string() })),
   isCritical: z.boolean(),
+  wasWarning: flag,
   sinceMs: time,
   growsUntilMs: time,
   endedAtMs: optional(time),
@@ -140,11 +144,15 @@ const outageSchema = z.object({
   ),
   describedAtMs: time,
   causes: z.array(z.string()),
-  aliases: z.array(z.string()),
   lost: z.array(z.string()),
 } satisfies Record<keyof StoredOutage, z.ZodType>);
 
 const alertFields = { alert: z.string(), labels: z.record(z.string(), z.string()) };
+
+/** `findings` has their keys. */
+const activeAlert = z.object({ ...alertFields, value: z.number(), findings: z.array(z.string()) });
+
+const alertTexts = z.object({ summary: z.string(), description: z.string(), verdict: z.string(), sinceMs: time });
 
 const summary = { state: z.enum(verdictStates), sentence: text, sinceMs: time };
 
@@ -164,9 +172,12 @@ const fileWith = (finding: z.ZodType) =>
     counts: optional(z.array(countSchema)),
     countedSinceMs: optional(time),
     outages: optional(z.object({ list: z.array(outageSchema), waits: z.array(z.tuple([z.string(), time])) })),
-    endedAlerts: optional(z.array(z.object({ ...alertFields, ending }))),
-    // Releases before 0.9 lack these two. `findings` has the keys, and `hiddenFindings` those that the verdict lacks.
-    notifiedAlerts: optional(z.array(z.object({ ...alertFields, value: z.number(), findings: z.array(z.string()) }))),
+    resolvingAlerts: optional(
+      z.array(z.object({ ...alertFields, texts: alertTexts, endedAtMs: time, ending: optional(ending) })),
+    ),
+    pendingAlerts: optional(z.array(activeAlert.extend({ pendingMs: z.number() }))),
+    notifiedAlerts: optional(z.array(activeAlert)),
+    // The findings of those alerts that the verdict lacks.
     hiddenFindings: optional(z.array(finding)),
     recoveries: optional(z.array(z.object({ key: z.string(), subject, healthyMs: z.number() }))),
   });
@@ -174,6 +185,17 @@ const fileWith = (finding: z.ZodType) =>
 interface StoredAlert {
   readonly alert: string;
   readonly labels: Readonly<Record<string, string>>;
+}
+
+export interface StoredActiveAlert extends StoredAlert {
+  readonly value: number;
+  readonly findings: readonly string[];
+}
+
+interface StoredResolvingAlert extends StoredAlert {
+  readonly texts: AlertTexts;
+  readonly endedAtMs: number;
+  readonly ending?: EndReason | undefined;
 }
 
 export interface StoredVerdict {
@@ -186,10 +208,9 @@ export interface StoredVerdict {
   readonly outages?:
     | { readonly list: readonly StoredOutage[]; readonly waits: readonly (readonly [key: string, sinceMs: number])[] }
     | undefined;
-  readonly endedAlerts?: readonly (StoredAlert & { readonly ending: EndReason })[] | undefined;
-  readonly notifiedAlerts?:
-    | readonly (StoredAlert & { readonly value: number; readonly findings: readonly string[] })[]
-    | undefined;
+  readonly resolvingAlerts?: readonly StoredResolvingAlert[] | undefined;
+  readonly pendingAlerts?: readonly (StoredActiveAlert & { readonly pendingMs: number })[] | undefined;
+  readonly notifiedAlerts?: readonly StoredActiveAlert[] | undefined;
   readonly hiddenFindings?: readonly DatedFinding[] | undefined;
   readonly recoveries?: readonly Recovery[] | undefined;
 }

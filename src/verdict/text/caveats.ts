@@ -1,29 +1,23 @@
 import { sourcesOfAlert } from '../../checks/framework/alert-inputs.ts';
-import { hasFindings } from '../../checks/framework/alert-series.ts';
 import type { CheckInput } from '../../checks/framework/check.ts';
 import { capitalized } from '../../checks/framework/finding.ts';
 import { faultsByName } from '../../checks/index.ts';
 import { plainText } from '../../engine/plain-text.ts';
 import type { ActiveAlert } from '../../model/watching/delivery.ts';
 import { describeUnreadLayers } from './headline.ts';
-import type { NotVerifiedItem } from './not-verified/item.ts';
 
 const MAX_SUMMARY_LENGTH = 160;
 
-/** Whether an alert of rackwatch's rules only repeats a finding, later and for longer. */
+/** Whether an alert only repeats a finding of this process, later and for longer. */
 export function repeatsFinding(
-  { labels: { alertname = '', instance, outage } }: ActiveAlert,
+  { labels: { alertname = '', alert_id, outage } }: ActiveAlert,
   { setup }: CheckInput,
-  notVerified: readonly NotVerifiedItem[],
 ): boolean {
   const fault = faultsByName.get(alertname);
-  if (!fault) return false;
-  if (outage) return true;
-  const isOfOtherScrapeTarget = instance && !fault.alert.isPerReplica;
-  if (!hasFindings(fault) || isOfOtherScrapeTarget) return false;
-  // Prometheus can have an input that the check lacks, such as node_exporter.
-  const isUnread = sourcesOfAlert(fault.alert).every((source) => setup?.absentSources.includes(source));
-  return !isUnread && !notVerified.some(({ alerts }) => alerts.includes(alertname));
+  // rackwatch posts AlertingInterrupted itself, without an id.
+  if (!fault || !(alert_id || alertname === 'AlertingInterrupted')) return false;
+  // Another process may read the sources that this one lacks.
+  return outage !== undefined || !sourcesOfAlert(fault.alert).every((source) => setup?.absentSources.includes(source));
 }
 
 /** False for a rehearsal, and for somebody else's alert of the same name. */
@@ -33,10 +27,8 @@ function isOurFault({ labels: { alertname = '', component, rehearsal } }: Active
 }
 
 /** Our warnings and critical alerts for which rackwatch cannot have a finding, the critical ones first. */
-export function listUnjudgedAlerts(input: CheckInput, notVerified: readonly NotVerifiedItem[]): readonly ActiveAlert[] {
-  const unjudged = (input.activeAlerts ?? []).filter(
-    (alert) => isOurFault(alert) && !alert.labels['explained'] && !repeatsFinding(alert, input, notVerified),
-  );
+export function listUnjudgedAlerts(input: CheckInput): readonly ActiveAlert[] {
+  const unjudged = (input.activeAlerts ?? []).filter((alert) => isOurFault(alert) && !repeatsFinding(alert, input));
   return ['critical', 'warning'].flatMap((severity) =>
     unjudged.filter(({ labels }) => labels['severity'] === severity),
   );

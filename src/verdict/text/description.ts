@@ -184,7 +184,7 @@ export function hintOf(incident: IncidentParts, finding?: DatedFinding): string 
   const ofSeveral = causes.length > 1 ? faultsByName.get(cause.check)?.pluralHints?.get(cause.hint) : undefined;
   const shared = causes.every(({ hint }) => hint === cause.hint) ? (ofSeveral ?? cause.hint) : undefined;
   const ofServer = effects.find(({ check }) => check === 'BmcLogCritical')?.hint;
-  const hint = cause.subject.kind === 'server' ? (ofServer ?? shared) : (finding?.alertHint ?? finding?.hint ?? shared);
+  const hint = cause.subject.kind === 'server' ? (ofServer ?? shared) : (finding?.hint ?? shared);
   return [describeVoters(incident), hint].filter(Boolean).join('. ') || undefined;
 }
 

@@ -51,21 +51,33 @@ function titleWithoutValues({ findings, title }: Incident): string {
 export const stableTitleOf = (incident: Incident): string =>
   shortenTitle(titleWithoutValues(incident), incident.stableWhat);
 
-export function textsOf(incident: Incident): OutageTexts {
-  const { affected, cause, causes, coincident, hint = '' } = incident;
-  const title = titleWithoutValues(incident);
-  const shortTitle = shortenTitle(title, incident.stableWhat);
+/** The first step with its commands, and the hint unless that is the first step. */
+export function describeAction(causes: Incident['causes'], hint: string | undefined) {
   const { action, commands, hint: rest } = adviceOf(causes, hint);
   // A full stop follows, which must not be copied with the command.
   const withCommands = `${action}: \`${commands.join('; ')}\``;
   // A command that is cut or altered could do something else.
   const hasCommands = commands.length > 0 && plainText(withCommands, MAX_LENGTH) === withCommands;
+  return { action: hasCommands ? withCommands : plainText(action, MAX_LENGTH), hint: rest };
+}
+
+export const joinSentences = (...sentences: readonly (string | undefined)[]): string =>
+  sentences
+    .filter(Boolean)
+    .map((sentence) => `${sentence}.`)
+    .join(' ');
+
+export function textsOf(incident: Incident): OutageTexts {
+  const { affected, cause, causes, coincident, hint = '' } = incident;
+  const title = titleWithoutValues(incident);
+  const shortTitle = shortenTitle(title, incident.stableWhat);
+  const { action, hint: rest } = describeAction(causes, hint);
   const ownHint = rest !== undefined && (title.includes(cause.text) ? hint : (cause.alertHint ?? hint));
   const hints = [ownHint, quoteError(causes), coincident && `At the same time, ${coincident.stableWhat}`];
   return {
     check: cause.check,
     title: shortTitle,
-    action: hasCommands ? withCommands : plainText(action, MAX_LENGTH),
+    action,
     hint: plainText(hints.filter(Boolean).join('. '), MAX_LENGTH),
     affected: plainText(affectedBeyond(shortTitle, affected), MAX_LENGTH),
   };

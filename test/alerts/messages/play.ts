@@ -4,7 +4,8 @@ import type { RackState } from '../../../src/demo/state.ts';
 import type { LabelSet } from '../shipped.ts';
 import { deliver, keyOf, type Message, type Post, type Routing } from './alertmanager.ts';
 import { evaluate, type Timeline } from './prometheus.ts';
-import { type Recording, record, type Script, STEP_SECONDS, timeOfScrape } from './recording.ts';
+import { STEP_SECONDS } from './promtool.ts';
+import { type Recording, record, type Script, timeOfScrape } from './recording.ts';
 
 /** The worst case: Prometheus evaluates a scrape just before the next one. */
 const timeOfEvaluation = (step: number): number => timeOfScrape(step) + STEP_SECONDS - 1;
@@ -33,7 +34,7 @@ export async function play(script: Script, ...others: readonly Script[]) {
   const recording = await record(script);
   const recordings = [recording];
   for (const other of others) recordings.push(await record(other));
-  const timeline = evaluate(recordings, script.limits);
+  const timeline = evaluate(recordings);
   return { recording, timeline, messages: messagesOf(timeline) };
 }
 

@@ -20,19 +20,27 @@ const outage = (id: string, severity: string) => ({
   severity,
 });
 const osd = (id: string) => ({ alertname: 'CephOsdDown', component: 'ceph', severity: 'warning', osd: id });
-const quorum = { alertname: 'CephQuorumLost', component: 'ceph', severity: 'critical', explained: 'true' };
+const down = { alertname: 'RackwatchDown', component: 'rackwatch', severity: 'critical' };
+const interrupted = {
+  alertname: 'AlertingInterrupted',
+  component: 'rackwatch',
+  severity: 'critical',
+  name: 'Prometheus',
+};
 
 /** Groups, an alert that joins one, an inhibition that outlasts an end, the repetition of that end, and a return. */
 const changes: readonly (readonly [LabelSet, isFiring: boolean])[] = [
   [osd('1'), true],
   [outage('a', 'warning'), true],
   [outage('a', 'critical'), true],
-  [quorum, true],
+  [down, true],
+  [interrupted, true],
   [outage('b', 'critical'), true],
   [osd('2'), true],
   [osd('1'), false],
   [outage('b', 'critical'), false],
-  [quorum, false],
+  [interrupted, false],
+  [down, false],
   [osd('1'), false],
   [outage('b', 'critical'), false],
   [outage('a', 'critical'), false],

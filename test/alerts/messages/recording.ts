@@ -1,12 +1,11 @@
-import type { LimitSettings } from '../../../src/checks/framework/limits.ts';
+import { createLimits, type LimitSettings } from '../../../src/checks/framework/limits.ts';
 import type { RackState } from '../../../src/demo/state.ts';
+import { timing } from '../../../src/model/timing.ts';
 import type { Incident } from '../../../src/verdict/incidents/incidents.ts';
 import type { Setup } from '../../support/scenarios/setups.ts';
 import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
-import { type WatchedDemo, watchDemo } from '../../support/scenarios/watched-demo.ts';
-
-/** The shipped interval of scrapes and evaluations. */
-export const STEP_SECONDS = 15;
+import { reportAlertsOf, type WatchedDemo, watchDemo } from '../../support/scenarios/watched-demo.ts';
+import { STEP_SECONDS } from './promtool.ts';
 
 /** All times are in seconds, and 0 is between two scrapes. */
 export const timeOfScrape = (step: number): number => STEP_SECONDS * step - 53;
@@ -33,7 +32,6 @@ export interface Scrape {
 }
 
 export interface Recording {
-  readonly startMs: number;
   readonly steps: number;
   readonly scrapes: readonly Scrape[];
 }
@@ -80,7 +78,7 @@ class Recorder {
       if (this.#isDue(at)) await this.#scrape(step, at);
       else if (this.#isRunning && this.#script.setup['probes']) await this.#demo.read(['probes']);
     }
-    return { startMs: this.#startMs, steps: step, scrapes: this.#scrapes };
+    return { steps: step, scrapes: this.#scrapes };
   }
 
   async #actUntil(at: number): Promise<void> {
@@ -103,12 +101,27 @@ class Recorder {
 
   #isDue(at: number): boolean {
     const last = this.#scrapes.at(-1);
-    const isEnding = /^rackwatch_outage_info.*until="\d/m.test(last?.text ?? '');
-    return !last || at - this.#changedAt <= DENSE_SECONDS || at - last.at >= RARE_SECONDS / (isEnding ? 4 : 1);
+    if (!last || at - this.#changedAt <= DENSE_SECONDS || at - last.at >= RARE_SECONDS) return true;
+    return last.text !== undefined && this.#mayChangeAlerts(last.text, 1000 * (at - last.at));
+  }
+
+  /** Whether an alert is about to begin or end, which a rare read would delay. */
+  #mayChangeAlerts(lastText: string, elapsedMs: number): boolean {
+    const { active = [], firing = [] } = reportAlertsOf(this.#demo.app) ?? {};
+    const limits = createLimits(this.#script.limits ?? {});
+    const isAboutToFire = ({ fault, inhibitedBy, inhibitionLeftMs, pendingMs }: (typeof active)[number]) =>
+      inhibitedBy
+        ? inhibitionLeftMs < timing.alert.keepInhibited
+        : pendingMs + elapsedMs >= limits.delayMsOf(fault.name);
+    return (
+      firing.length !== (lastText.match(/^rackwatch_alert_firing_/gm)?.length ?? 0) ||
+      firing.some(({ endedAtMs }) => endedAtMs !== undefined) ||
+      active.some((alert) => alert.phase === 'pending' && isAboutToFire(alert))
+    );
   }
 
   #isOver(at: number): boolean {
-    const isCalm = !/^rackwatch_(finding|outage_info)\{/m.test(this.#scrapes.at(-1)?.text ?? '');
+    const isCalm = !/^rackwatch_(finding|alert|alert_firing_\w+)\{/m.test(this.#scrapes.at(-1)?.text ?? '');
     return isCalm && this.#queue.length === 0 && at - this.#changedAt > DENSE_SECONDS;
   }
 

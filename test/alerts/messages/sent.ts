@@ -15,7 +15,14 @@ const EXTRA_SECONDS = 780;
 /** The demo has new ports and certificates in each run. */
 const RANDOM_VALUES = /(?<=127\.0\.0\.1:|fingerprint=")\w+/g;
 
-const describeAlert = ({ alertname, cluster: _, end_reason: __, ...labels }: LabelSet): string =>
+const describeAlert = ({
+  alertname,
+  alert_id: _,
+  cluster: __,
+  end_reason: ___,
+  ruleset: ____,
+  ...labels
+}: LabelSet): string =>
   `${alertname}{${Object.entries(labels)
     .map(([name, value]) => `${name}="${value}"`)
     .toSorted()}}`;

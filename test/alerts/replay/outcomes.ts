@@ -1,24 +1,41 @@
 import type { DatedFinding } from '../../../src/checks/framework/finding.ts';
 import type { Scenario } from '../../../src/demo/scenario.ts';
+import type { ActiveAlert } from '../../../src/verdict/alerts/lifecycle.ts';
+import { type AlertTexts, prepareTexts } from '../../../src/verdict/alerts/texts.ts';
 import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
-import type { WatchedDemo } from '../../support/scenarios/watched-demo.ts';
+import { reportAlertsOf, type WatchedDemo } from '../../support/scenarios/watched-demo.ts';
 import type { LabelSet } from '../shipped.ts';
-import { evaluate } from './promtool.ts';
-import { type Recording, record, withLastScrape } from './recording.ts';
-import { familiesOfAlerts, rulesOf, rulesThatRead } from './rule-inputs.ts';
-import { hasChanged, toSeries } from './series.ts';
+import { record } from './recording.ts';
 
 export interface Outcome {
-  readonly recording: Recording;
+  /** `/metrics` of each scrape. */
+  readonly scrapes: readonly string[];
   readonly findings: readonly DatedFinding[];
+  /** Including those that are explained, and those whose delay is not over, because it can be days. */
   readonly alerts: readonly LabelSet[];
+  /** By the name of the alert. */
+  readonly texts: ReadonlyMap<string, AlertTexts>;
   readonly textAfterAcceptance: string;
-  /** The alerts that still fire after all findings are accepted. */
+  /** The alerts that remain after all findings are accepted. */
   readonly despiteAcceptance: readonly LabelSet[];
 }
 
-/** With these series, an alert stays for one more evaluation, to take over the reason. */
-const withoutEnds = (metrics: string): string => metrics.replaceAll(/^rackwatch_alert_ended_info.*\n/gm, '');
+const labelsOf = ({ fault: { alert, name }, inhibitedBy, labels }: ActiveAlert): LabelSet => ({
+  alertname: name,
+  ...labels,
+  component: alert.component,
+  severity: alert.severity,
+  ...(inhibitedBy && { explained: 'true' }),
+});
+
+function readAlerts({ app }: WatchedDemo) {
+  const { active = [], firing = [] } = reportAlertsOf(app) ?? {};
+  const outages = firing.filter(({ endedAtMs, fault }) => fault.name === 'Outage' && endedAtMs === undefined);
+  return {
+    active,
+    all: [...active.map(labelsOf), ...outages.map(({ labels }) => ({ alertname: 'Outage', ...labels }))],
+  };
+}
 
 /** Plays the steps, and then accepts the findings. Without steps, the cluster stays healthy. */
 export async function play(
@@ -26,13 +43,12 @@ export async function play(
   steps: Scenario['steps'],
   observe?: () => Promise<boolean>,
 ): Promise<Outcome> {
-  const recording = await record(demo, steps, observe);
-  const findings = findingsOf(demo.app.verdict());
+  const scrapes = await record(demo, steps, observe);
+  const verdict = demo.app.verdict();
+  const findings = findingsOf(verdict);
+  const { active, all: alerts } = readAlerts(demo);
+  const describe = prepareTexts(verdict);
+  const texts = new Map(active.toReversed().map((alert) => [alert.fault.name, describe(alert)]));
   const textAfterAcceptance = findings.length > 0 ? await demo.accept(findings) : '';
-  const accepted = textAfterAcceptance ? withLastScrape(recording, withoutEnds(textAfterAcceptance)) : undefined;
-  const series = toSeries(recording, familiesOfAlerts);
-  // The healthy cluster is the test of those alerts whose series keep their healthy values.
-  const alerts = evaluate(rulesThatRead(steps.length > 0 ? series.filter(hasChanged) : series), series);
-  const despiteAcceptance = accepted ? evaluate(rulesOf(alerts), toSeries(accepted, familiesOfAlerts)) : [];
-  return { recording, findings, alerts, textAfterAcceptance, despiteAcceptance };
+  return { scrapes, findings, alerts, texts, textAfterAcceptance, despiteAcceptance: readAlerts(demo).all };
 }

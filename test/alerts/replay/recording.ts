@@ -3,25 +3,13 @@ import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
 import type { WatchedDemo } from '../../support/scenarios/watched-demo.ts';
 
 /** The longest interval of scrapes that the rules support. */
-export const INTERVAL_SECONDS = 120;
+const INTERVAL_SECONDS = 120;
 
 /** Time for which a fault lasts after its first scrape. The slowest checks need ten minutes. */
 const HOLD_SECONDS = 6 * INTERVAL_SECONDS;
 
 /** Minimum age of a fault at its first scrape. OVN's configuration changes once in this time, which shows a lag. */
 const ONSET_SECONDS = 100;
-
-export interface Scrape {
-  /** Time since the first scrape, a multiple of the interval. */
-  readonly seconds: number;
-  readonly text: string;
-}
-
-export interface Recording {
-  /** Time of the first scrape, which shows the healthy cluster. */
-  readonly startMs: number;
-  readonly scrapes: readonly Scrape[];
-}
 
 /** The steps that cause the fault: all before the longest pause, which ends with the repair. */
 export function stepsOfFault(steps: Scenario['steps']): readonly Step[] {
@@ -32,20 +20,21 @@ export function stepsOfFault(steps: Scenario['steps']): readonly Step[] {
 /**
  * Plays the steps of a scenario up to its fault, and lets the fault last. Reads are expensive, so it only scrapes until
  * the last step is visible, and once at the end.
+ * @returns `/metrics` of each scrape
  * @param observe is called after each scrape that follows a step, and returns whether it has seen the fault
  */
 export async function record(
   demo: WatchedDemo,
   steps: Scenario['steps'],
   observe?: () => Promise<boolean>,
-): Promise<Recording> {
+): Promise<readonly string[]> {
   const startMs = Date.now();
-  const scrapes: Scrape[] = [];
+  const scrapes: string[] = [];
   let hasBegun = false;
   let isSeen = true;
   const scrapeAt = async (seconds: number) => {
     await passTimeTo(startMs + 1000 * seconds);
-    scrapes.push({ seconds, text: await demo.scrape() });
+    scrapes.push(await demo.scrape());
     if (hasBegun && observe) isSeen = await observe();
   };
   const nextScrape = () => scrapes.length * INTERVAL_SECONDS;
@@ -66,11 +55,5 @@ export async function record(
     await demo.scrape();
   }
   await scrapeAt(firstWithFault + HOLD_SECONDS);
-  return { startMs, scrapes };
+  return scrapes;
 }
-
-/** The same recording with another text of its last scrape. */
-export const withLastScrape = (recording: Recording, text: string): Recording => ({
-  ...recording,
-  scrapes: recording.scrapes.map((scrape) => (scrape === recording.scrapes.at(-1) ? { ...scrape, text } : scrape)),
-});

@@ -6,6 +6,7 @@ import type { ObservedCluster } from '../../insights/targets.ts';
 import { host } from '../../sources/node/hosts.ts';
 import { instance as running } from '../../verdict/small-cluster.ts';
 import { findingsOf } from '../judging.ts';
+import { measuredCases } from '../measured-cases.ts';
 import { cluster as probed } from '../probes/cluster.ts';
 
 const DAY = 86_400;
@@ -125,9 +126,12 @@ test.each(Object.entries(cases))('the limit %s applies to its check', (name, [fa
   expect([isFound({}), isFound({ [name]: limit })]).toEqual([false, true]);
 });
 
+/** They need a history, and are in redundancy/survival.test.ts and measured.test.ts. */
+const testedElsewhere = ['JoinIncomplete', 'CephPoolFillingUp', 'MemberLossNotSurvivable'];
+
 test('each threshold of a check has a case', () => {
   const names = faults.filter(({ check, limit }) => check && limit).map(({ name }) => name);
-  expect(names.filter((name) => !cases[name])).toEqual([]);
+  expect(names.filter((name) => !cases[name] && measuredCases[name]?.relaxed === undefined)).toEqual(testedElsewhere);
 });
 
 test.each([

@@ -1,19 +1,11 @@
 import { expect, test } from 'vitest';
 import { findingKey } from '../../../src/checks/framework/finding.ts';
-import { isFaultState } from '../../../src/checks/hardware/sensor-states.ts';
 import { thingOf } from '../../../src/model/things.ts';
-import { eventStates } from '../../../src/protocols/ipmi/event-states.ts';
 import type { LogFault } from '../../../src/sources/bmc/hardware/recent-log.ts';
 import { States } from '../../../src/verdict/incidents/states/states.ts';
 import { computeVerdict } from '../../../src/verdict/incidents/verdict.ts';
-import { alerts } from '../../alerts/shipped.ts';
 import { watch } from '../../verdict/assessing.ts';
 import { findingsOf, inputOf, targetsOf, verdictOf } from '../judging.ts';
-
-/** Every state that a discrete sensor can report. */
-const stateNames = [0x6f, ...Array(13).keys()].flatMap((type) =>
-  Array.from({ length: 0x30 }, (_, sensorType) => eventStates(type, sensorType).map(({ name }) => name)).flat(),
-);
 
 const found = (facts: object) =>
   findingsOf({
@@ -26,19 +18,6 @@ test('a discrete sensor reports a fault', () => {
   expect(found({ sensorStates: [{ ...sensor, reportsPresence: false }] })).toEqual([
     'BmcSensorFault: VRM of abydos reports failure detected',
   ]);
-});
-
-test('alert and check use the same states', () => {
-  const { expr = '' } = alerts.find(({ alert }) => alert === 'BmcSensorFault') ?? {};
-  const [always = /$^/, ofOthers = /$^/] = [...expr.matchAll(/state=~"([^"]+)"/g)].map(
-    ([, list]) => new RegExp(`^(?:${list})$`),
-  );
-  expect(stateNames.filter((state) => always.test(state) !== isFaultState(state, { reportsPresence: true }))).toEqual(
-    [],
-  );
-  const either = (state: string) => always.test(state) || ofOthers.test(state);
-  expect(stateNames.filter((state) => either(state) !== isFaultState(state, { reportsPresence: false }))).toEqual([]);
-  expect(stateNames.filter(either).length).toBeGreaterThan(40);
 });
 
 test('the state of a disabled power supply is known', () => {

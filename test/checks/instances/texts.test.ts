@@ -38,7 +38,6 @@ test.each([
   const observed = withMember({ instances: [instance('web', 'a', { state: 'frozen' })], copyOperations });
   const { cause } = watch()(observed, 8).incidents[0] ?? expect.unreachable();
   expect([cause.hint, cause.action, cause.command]).toEqual([hint, action, command]);
-  expect(cause.alertHint).toBe(`It is frozen. ${hint}`);
 });
 
 test('a threshold of the operator also applies to the driver dir', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { listDiagnoses } from '../../../src/verdict/alerts/diagnoses.ts';
 import { textOf } from '../../ui/render.ts';
+import { listMessages } from '../../verdict/alerts/messages.ts';
 import { start, viewsOf } from '../../verdict/assessing.ts';
 import { observe, START_MS } from '../../verdict/events/observing.ts';
 import { guest } from '../../verdict/guests.ts';
@@ -25,8 +25,11 @@ test('the second failed round is an outage of its own', () => {
   const { read } = begin();
   expect(read().verdict).toMatchObject({ state: 'ok', sentence: `Waiting for p/web at ${NAME} to answer.` });
   expect(read().verdict.sentence).toBe(`Broken: p/web at ${NAME} on a in the network n times out.`);
-  expect(listDiagnoses(read())).toMatchObject([
-    { alert: 'ProbeFailing', hint: 'The service times out. It is on a in the network n' },
+  expect(listMessages(read())).toMatchObject([
+    {
+      alert: 'ProbeFailing',
+      summary: `p/web at ${NAME} on a in the network n times out`,
+    },
   ]);
   expect(read({ results: [{}] }).verdict.verified).toContain('1 of 1 probe passes');
 });
@@ -38,7 +41,9 @@ test('an instance whose service fails its probe has no tick, is down, and is nam
   );
   expect(result.verdict.availability).toContainEqual(expect.objectContaining({ name: 'p/web', condition: 'down' }));
   expect(result.verdict.verified).toContain('1 of 1 instance runs, 1 of them affected by a fault');
-  expect(listDiagnoses(result)).toMatchObject([{ labels: { thing: `probe.${NAME}` }, title: `p/web at ${NAME}` }]);
+  expect(listMessages(result)).toMatchObject([
+    { labels: { thing: `probe.${NAME}` }, summary: expect.stringContaining(`p/web at ${NAME}`) },
+  ]);
   expect(result.findings.map(({ name }) => name)).toEqual([NAME]);
 });
 
@@ -68,8 +73,11 @@ test('a fault on the path is one incident, whose notification names the service'
   const result = hold({ instances: [down] });
   expect(result.verdict.incidents.map(({ title }) => title)).toEqual([`p/web is down, and clients cannot use ${NAME}`]);
   expect(result.findings.map(({ check }) => check)).toEqual(['InstanceDown', 'ProbePathCut']);
-  expect(listDiagnoses(result)).toContainEqual(
-    expect.objectContaining({ alert: 'InstanceDown', affected: `clients of p/web at ${NAME}` }),
+  expect(listMessages(result)).toContainEqual(
+    expect.objectContaining({
+      alert: 'InstanceDown',
+      description: expect.stringContaining(`Affected: clients of p/web at ${NAME}`),
+    }),
   );
   expect(textOf(result.page('/probes'))).toMatch(/times out, because\s+p\/web is down/);
   // The instance boots, but its service does not start.

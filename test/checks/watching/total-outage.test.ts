@@ -3,9 +3,9 @@ import { factsView } from '../../../src/engine/insight.ts';
 import { rememberedTargets } from '../../../src/model/probes/remembered.ts';
 import { thingOf } from '../../../src/model/things.ts';
 import { lookOfSection } from '../../../src/ui/tabs.ts';
-import { listDiagnoses } from '../../../src/verdict/alerts/diagnoses.ts';
 import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import { renderAt } from '../../ui/render.ts';
+import { listMessages } from '../../verdict/alerts/messages.ts';
 import { viewsOf } from '../../verdict/assessing.ts';
 import { observe, START_MS } from '../../verdict/events/observing.ts';
 import { cluster, PUBLIC } from '../probes/cluster.ts';
@@ -41,7 +41,9 @@ test.each([
     expect(/class="heading".*?(broken|unknown)/s.exec(html)?.[1]).toBe(state);
     const page = { findings: findingsOf(result.verdict), states: result.verdict.states, verdict: result.verdict };
     expect(lookOfSection(page, 'servers')).toBe(state);
-    expect(listDiagnoses(result).find(({ alert }) => alert === 'ClusterSilent')?.cause).toMatch(/\ba does not answer$/);
+    expect(listMessages(result).find(({ alert }) => alert === 'ClusterSilent')?.summary).toMatch(
+      /\ba does not answer$/,
+    );
   }
 });
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { createLimits, keyedLimitsOf } from '../../../src/checks/framework/limits.ts';
+import { keyedLimitsOf } from '../../../src/checks/framework/limits.ts';
 import { faults } from '../../../src/checks/index.ts';
-import { readCondition, withThresholds } from '../../../src/cli/alerts/conditions.ts';
+import { readCondition } from '../../../src/cli/alerts/conditions.ts';
 
 const listFailing = (isWrong: (condition: string, name: string) => boolean) =>
   faults
@@ -21,13 +21,16 @@ test('that sentence does not repeat the delay, which can be changed', () => {
   expect(listFailing((condition, name) => duration.test(condition) && !exceptions.includes(name))).toEqual([]);
 });
 
-test('that sentence has each default threshold once, in digits, and a ratio as a percentage', () => {
+test('that sentence has each default threshold, in digits, and a ratio as a percentage', () => {
   const wrong: string[] = [];
   for (const fault of faults)
     for (const [key, { defaultValue, kind }] of keyedLimitsOf(fault)) {
-      const changed = withThresholds(readCondition(fault), fault, createLimits({ [key]: 0.4321 }));
-      const count = changed.split(kind === 'ratio' ? '43.21 %' : '0.4321').length - 1;
-      if (count !== 1) wrong.push(`${key} is ${defaultValue}: ${readCondition(fault)}`);
+      const expected = kind === 'ratio' ? `${Number((100 * defaultValue).toFixed(6))} %` : String(defaultValue);
+      const numbers: readonly string[] =
+        readCondition(fault)
+          .replaceAll(',', '')
+          .match(/\d+(\.\d+)?( %)?/g) ?? [];
+      if (!numbers.includes(expected)) wrong.push(`${key} is ${defaultValue}: ${readCondition(fault)}`);
     }
   expect(wrong).toEqual([]);
 });

@@ -8,7 +8,6 @@ import { configSchema } from '../../../src/config/schema.ts';
 import { insights } from '../../../src/insights/index.ts';
 import { sources } from '../../../src/sources/index.ts';
 import { alerts as shipped } from '../../alerts/shipped.ts';
-import { buildCatalogue } from '../../support/catalogue.ts';
 import { configFile, rackwatch } from '../program.ts';
 
 const alerts = readShippedAlerts();
@@ -19,19 +18,6 @@ test('reads all shipped alerts and their metrics', () => {
   expect(findAlert('BgpTransitLost')?.roles).toEqual(['transit']);
   for (const name of ['frr_bgp_peer_state', 'frr_bgp_peer_info'])
     expect(findAlert('BgpTransitLost')?.metrics.has(name), name).toBe(true);
-});
-
-test('resolves recording rules in alerts', () => {
-  const onRecordings = shipped.filter(
-    ({ expr }) => !expr.includes(':rackwatch_alert:') && /\w:\w/.test(expr.replaceAll(/"[^"]*"/g, '')),
-  );
-  expect(onRecordings.length).toBeGreaterThan(0);
-  const collected = [...buildCatalogue().keys()].filter((name) => !name.includes(':'));
-  const reads = (name: string) => {
-    const metrics = alerts.find((alert) => alert.name === name)?.metrics;
-    return collected.some((name) => metrics?.has(name));
-  };
-  expect(onRecordings.filter(({ alert }) => !reads(alert))).toEqual([]);
 });
 
 const off = (text: string) =>

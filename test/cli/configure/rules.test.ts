@@ -2,9 +2,9 @@ import { appendFileSync, existsSync, readdirSync, writeFileSync } from 'node:fs'
 import { parser } from '@prometheus-io/lezer-promql';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { escapePattern } from '../../../src/cli/configure/additions.ts';
 import { withMatcher } from '../../../src/rules/scope.ts';
-import { commentOf } from '../../alerts/rule-files.ts';
-import { readRules, rules } from '../../alerts/shipped.ts';
+import { parseRules, readRules, readShipped, rules } from '../../alerts/shipped.ts';
 import { temporaryFolder } from '../../support/temporary.ts';
 import { runCommand } from '../run-command.ts';
 import { addWrittenFile, createFolder, runCopyCommands } from './folder.ts';
@@ -28,30 +28,37 @@ test('a matcher reaches each selector of all rules, and changes nothing else', (
   }
 });
 
-test('a new installation loads the rules of its sources, and no others', async () => {
+test('a new installation loads the two rule files', async () => {
   const { file, folder, read } = createFolder({});
   await runCommand('configure', '--config', file);
-  const names = ['ceph.yml', 'hosts.yml', 'insights.yml', 'rackwatch.yml'];
+  const names = ['faults.yml', 'rackwatch.yml'];
   expect(readdirSync(`${folder}/alerts/rules`)).toEqual(names);
   expect(parse(read('alerts/prometheus.yml')).rule_files).toEqual(names.map((name) => `rules/${name}`));
-  expect(read('alerts/rules/rackwatch.yml')).not.toMatch(/alert: (Bmc|Ovn)Silent/);
 });
 
-test.each([[[]], [['--for', 'existing']]])('the comments have the limits of the site with %j', async (options) => {
-  const { file, read } = createFolder({ limits: { CephOsdNearlyFull: 0.7, CephQuorumLost: false } });
-  await runCommand('configure', ...options, '--config', file);
-  const text = read('alerts/rules/ceph.yml');
-  expect(commentOf(text, 'CephOsdNearlyFull')).toMatch(/^Fires when: An OSD is more than 70 % full/);
-  expect(commentOf(text, 'CephQuorumLost')).toMatch(/^Switched off/);
-});
+test.each([[[]], [['--for', 'existing']]])(
+  'faults.yml is the shipped one, whatever the limits, with %j',
+  async (options) => {
+    const { file, read } = createFolder({
+      limits: { CephOsdNearlyFull: 0.7, 'CephOsdDown.for': '1h' },
+      links: { cluster: 'a' },
+    });
+    await runCommand('configure', ...options, '--config', file);
+    expect(parseRules(read('alerts/rules/faults.yml'))).toEqual(parseRules(readShipped('rules/faults.yml')));
+  },
+);
 
-test('a guest only reads its cluster, whatever its name, and the series about the delivery', async () => {
+test('the conditions of a guest only read its cluster, whatever its name, and the series about the delivery', async () => {
   const cluster = 'a"} or $& {b';
   const { file, folder } = createFolder({ links: { cluster } });
   await runCommand('configure', '--for', 'existing', '--config', file);
-  const selectors = readRules(`${folder}/alerts/rules`).flatMap(({ expr }) => listSelectors(expr));
-  const others = selectors.filter((selector) => !selector.endsWith(`cluster=${JSON.stringify(cluster)}}`));
-  expect(others.filter((selector) => !/^(\w+:)?(prometheus|alertmanager|alerting)_/.test(selector))).toEqual([]);
+  const selectors = readRules(`${folder}/alerts/rules`)
+    .filter((rule) => rule.file !== 'faults.yml')
+    .flatMap(({ expr }) => listSelectors(expr));
+  const others = selectors.filter(
+    (selector) => !selector.endsWith(`cluster=~${JSON.stringify(`${escapePattern(cluster)}|`)}}`),
+  );
+  expect(others.filter((selector) => !/^(\w+:)?(prometheus_|alertmanager_|rules:)/.test(selector))).toEqual([]);
 });
 
 const RETIRED = 'alerts/rules/recording.yml';
@@ -62,7 +69,7 @@ async function createUpgradedFolder(...options: readonly string[]) {
   const { file, folder, read } = created;
   const configure = () => runCommand('configure', ...options, '--config', file);
   await configure();
-  addWrittenFile(folder, RETIRED, `${read('alerts/rules/ceph.yml').split('\n')[0]}\ngroups: []\n`);
+  addWrittenFile(folder, RETIRED, `${read('alerts/rules/faults.yml').split('\n')[0]}\ngroups: []\n`);
   const prometheus = read('alerts/prometheus.yml').replace('rule_files:\n', '$&  - rules/recording.yml\n');
   addWrittenFile(folder, 'alerts/prometheus.yml', prometheus);
   return { ...created, configure };

@@ -87,7 +87,6 @@ export function testMonitoringLogins(lab: AlertLab): void {
     expect(watcher.state?.alertmanager).toBe('works');
     expect(await findReportProblems(config)).toEqual([]);
     expect(await readLinkedRules(config)).not.toEqual([]);
-    expect(await runCommand('upgrade-check', '--config', file)).toMatchObject({ stderr: '' });
     const rehearsal = await runCommand('rehearse', 'Outage', '--config', file, '--alertmanager', links.alertmanager);
     expect(rehearsal).toMatchObject({ stderr: '' });
     expect(sink.bodiesOf('webhook').join()).toContain('rehearsal');

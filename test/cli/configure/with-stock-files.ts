@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import type { LabelSet } from '../../alerts/shipped.ts';
-import { INTERFACE, pathOf } from '../../released/releases.ts';
 import { freePort } from '../../support/free-port.ts';
 import { startAlertmanager } from '../../support/labs/alertmanager.ts';
 import { until } from '../../support/labs/lab.ts';
@@ -20,25 +19,24 @@ const DEBIAN = '/etc/prometheus/alertmanager.yml';
 /** The `alertmanager.yml` of upstream's tarballs and image. */
 const UPSTREAM = '/usr/share/doc/prometheus-alertmanager/examples/ha/alertmanager.yml';
 
-const DEAD_SERVER = { outage: 'server.langara', urgency: 'critical', title: 'langara is powered off' };
-const CRASH = { outage: 'instance.home.photos', urgency: 'warning', title: 'home/photos has crashed' };
+const DEAD_SERVER = { outage: 'server.langara', severity: 'critical', title: 'langara is powered off' };
+const CRASH = { outage: 'instance.home.photos', severity: 'warning', title: 'home/photos has crashed' };
 
 interface Site {
   readonly stock: string;
   readonly targetLabels?: LabelSet;
   readonly externalLabels?: LabelSet;
-  /** Prometheus starts with this file instead of the one that `configure` has written. */
-  readonly firstRules?: string;
 }
 
 /** Serves the part of `/metrics` that reports these outages. */
 async function serveOutages(outages: readonly (typeof CRASH)[]): Promise<string> {
   const server = createServer((_, response) => {
-    const lines = outages.map(
-      ({ outage, title, urgency }) =>
-        `rackwatch_outage_info{outage="${outage}",title="${title}",urgency="${urgency}"} 1`,
-    );
-    const page = ['rackwatch_build_info 1', 'rackwatch_replica_rank{sources="lxd"} 9', ...lines, ''].join('\n');
+    const now = Date.now() / 1000;
+    const lines = outages.flatMap(({ outage, severity, title }) => [
+      `rackwatch_alert_firing_timestamp_seconds{alertname="Outage",alert_id="${outage}",outage="${outage}",severity="${severity}"} ${now}`,
+      `rackwatch_alert_text_local_seconds{alert_id="${outage}",summary="${title}"} ${now}`,
+    ]);
+    const page = ['rackwatch_alerts_rank 9', `rackwatch_alerts_timestamp_seconds ${now}`, ...lines, ''].join('\n');
     response.setHeader('content-type', 'text/plain').end(page);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -61,7 +59,7 @@ function addToStock(stockText: string, additionsText: string, folder: string): s
 }
 
 /** A Prometheus and a stock Alertmanager that watch a cluster with a dead server. */
-async function startSite(lab: AlertLab, { externalLabels, firstRules, stock, targetLabels }: Site) {
+async function startSite(lab: AlertLab, { externalLabels, stock, targetLabels }: Site) {
   const sink = await openSink();
   const [alertmanagerPort, prometheusPort] = [await freePort(), await freePort()];
   const links = {
@@ -81,15 +79,12 @@ async function startSite(lab: AlertLab, { externalLabels, firstRules, stock, tar
   const alertmanager = await startAlertmanager({ lab, file: config, port: alertmanagerPort, flags });
   onTestFinished(() => alertmanager.stop());
 
-  const ruleFile = join(folder, 'rackwatch.yml');
-  const currentRules = read('alerts/rules/rackwatch.yml');
-  writeFileSync(ruleFile, firstRules ?? currentRules);
   const outages = [DEAD_SERVER];
   const target = { targets: [await serveOutages(outages)], labels: { cluster: 'rack1', ...targetLabels } };
   const prometheus = await startPrometheus(
     {
       global: { scrape_interval: '1s', evaluation_interval: '1s', external_labels: externalLabels },
-      rule_files: [ruleFile],
+      rule_files: [join(folder, 'alerts/rules/*.yml')],
       scrape_configs: [{ job_name: 'rackwatch', static_configs: [target] }],
       alerting: { alertmanagers: [{ static_configs: [{ targets: [`127.0.0.1:${alertmanagerPort}`] }] }] },
     },
@@ -104,18 +99,10 @@ async function startSite(lab: AlertLab, { externalLabels, firstRules, stock, tar
     (await alertmanager.alerts()).filter(({ labels }) => labels['outage'] === outage);
   await until(() => messagesAbout(DEAD_SERVER)[0], { what: 'the message about the server' });
   return {
-    alertsOf,
-    messagesAbout,
     awaitMessage: () => until(() => messagesAbout(CRASH)[0], { what: 'the message about the crash' }),
     async crash() {
       outages.push(CRASH);
       return until(async () => (await alertsOf(CRASH))[0], { what: 'Alertmanager has the second outage' });
-    },
-    async upgradeRules() {
-      writeFileSync(ruleFile, currentRules);
-      prometheus.reload();
-      const isLoaded = async () => (await prometheus.alerts({ alertname: 'Watchdog', ruleset: 'rackwatch' }))[0];
-      await until(isLoaded, { what: 'the new rules are evaluated' });
     },
     async editAlertmanager(edit: (text: string) => string) {
       editFile(config, edit);
@@ -160,19 +147,5 @@ export function testStockFiles(lab: AlertLab): void {
     });
     await site.awaitMessage();
     expect(await site.askDoctor()).toEqual([]);
-  });
-
-  test('an outage that is open during the upgrade from the latest release stays the same alert', async () => {
-    const released = readFileSync(pathOf(INTERFACE, 'rules/rackwatch.yml'), 'utf8');
-    const firstRules = released.replace(/(alert: Outage\n.*?labels: \{)/s, '$1 ruleset: rackwatch,');
-    const site = await startSite(lab, { stock: DEBIAN, firstRules });
-    const before = (await site.alertsOf(DEAD_SERVER)).map(({ labels }) => labels);
-    expect(before).toHaveLength(1);
-
-    await site.upgradeRules();
-    await site.crash();
-    await site.awaitMessage();
-    expect((await site.alertsOf(DEAD_SERVER)).map(({ labels }) => labels)).toEqual(before);
-    expect(site.messagesAbout(DEAD_SERVER)).toHaveLength(1);
   });
 }

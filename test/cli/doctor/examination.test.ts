@@ -98,7 +98,6 @@ test('shows version and clock of a working target', async () => {
       },
     ],
     missing: [],
-    limits: [],
     notifications: [],
     not_applied: [],
     rules: [],

@@ -42,7 +42,6 @@ const healthy: Report = {
   health_checks: [],
   idle_alerts: [],
   unmatched: [],
-  limits: [],
   not_configured: [],
   without_input: { alerts: [], panels: {} },
   joins: [{ join: 'osd_member', total: 12, missed: 0, names: [] }],

@@ -139,13 +139,9 @@ test('a report from a clock that was ahead is withdrawn, and the real one is sen
   expect(posts.map(({ endsAt, startsAt }) => endsAt > startsAt)).toEqual([true, true, false, true]);
 });
 
-test.each(['doctor', 'upgrade-check'])('%s reports a missing route, and posts nothing', async (command) => {
-  const { fake, file, folder, posts, url } = await setUp();
-  const before = process.cwd();
-  onTestFinished(() => process.chdir(before));
-  process.chdir(folder);
-  const options = command === 'doctor' ? ['--config', file] : ['--alertmanager', url, '--prometheus', url];
-  const run = async () => JSON.stringify(await runCommand(command, ...options));
+test('doctor reports a missing route, and posts nothing', async () => {
+  const { fake, file, posts } = await setUp();
+  const run = async () => JSON.stringify(await runCommand('doctor', '--config', file));
   expect(await run()).not.toContain('weekly report');
   fake.original = withoutRoute;
   expect(await run()).toContain('the weekly report would not arrive: Alertmanager routes it to no receiver: run');

@@ -42,12 +42,12 @@ async function startChain() {
   onTestFinished(
     async () => void (await Promise.all([rackwatch.stop(), prometheus.stop(), alertmanager.stop(), rack.close()])),
   );
-  await untilTrue('rackwatch_replica_rank > 0');
+  await untilTrue('rackwatch_alerts_rank');
   const restart = async () => {
     await rackwatch.stop();
     await untilTrue('up{job="rackwatch"} == 0');
     rackwatch = serve();
-    await untilTrue('rackwatch_replica_rank > 0');
+    await untilTrue('rackwatch_alerts_rank');
   };
   return { ntfy, restart, state: rack.state };
 }

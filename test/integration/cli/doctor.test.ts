@@ -178,7 +178,7 @@ test('lists a host with another name in Ceph until it is configured', async () =
 test('the keys of --json do not change', async () => {
   const { report } = await doctor(oneBmc({}));
   expect(Object.keys(report)).toEqual([
-    ...['version', 'verdict', 'targets', 'missing', 'idle_alerts', 'unmatched', 'limits', 'rules', 'without_input'],
+    ...['version', 'verdict', 'targets', 'missing', 'idle_alerts', 'unmatched', 'rules', 'without_input'],
     ...['probes', 'health_checks', 'untold', 'layers', 'not_verified', 'not_configured'],
     ...['joins', 'series', 'duplicates', 'next_failure', 'notifications', 'not_applied', 'ok'],
   ]);

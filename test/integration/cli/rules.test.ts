@@ -1,16 +1,13 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { parse, parseAllDocuments } from 'yaml';
+import { parseAllDocuments } from 'yaml';
+import { renderRules } from '../../../src/rules/render.ts';
 import type { Rule, RuleGroup } from '../../../src/rules/rule.ts';
-import { readShippedRules } from '../../alerts/rule-files.ts';
+import { parseRules } from '../../alerts/shipped.ts';
 import { rackwatch } from '../../cli/program.ts';
 import { runCommand } from '../../cli/run-command.ts';
 import { freePort } from '../../support/free-port.ts';
-import { temporaryFile } from '../../support/temporary.ts';
 
-const shipped = readShippedRules().flatMap(({ rules }) => rules);
+const shipped = renderRules();
 
 async function print(...options: readonly string[]): Promise<string> {
   const { code, stderr, stdout } = await runCommand('rules', ...options);
@@ -25,7 +22,7 @@ const find = (rules: readonly Rule[], name: string) => rules.find(({ alert }) =>
 
 test('every format contains all rules', async () => {
   expect(shipped.length).toBeGreaterThan(100);
-  expect(rulesOf(parse((await rackwatch('rules')).stdout))).toEqual(shipped);
+  expect(rulesOf(parseRules((await rackwatch('rules')).stdout))).toEqual(shipped);
   const resources = parseAllDocuments(await print('--format', 'prometheusrule')).map((document) => document.toJS());
   for (const resource of resources)
     expect(resource).toMatchObject({ apiVersion: 'monitoring.coreos.com/v1', kind: 'PrometheusRule' });
@@ -48,66 +45,17 @@ test('Kubernetes accepts the size of each resource, and the names are different'
   expect(new Set(names).size).toBe(names.length);
 });
 
-test('limits, durations, links and the cluster label can be changed', async () => {
+test('the links and the cluster label can be changed', async () => {
   const links = ['--runbooks', 'https://wiki.example.net/', '--dashboards', 'https://grafana.example.net'];
-  const file = temporaryFile('rackwatch.yaml');
-  const limits = 'CephOsdSlow: 0.7, CephOsdNearlyFull.for: 1h';
-  writeFileSync(file, `sources: { ceph: { managers: ["http://127.0.0.1:9283"] } }\nlimits: { ${limits} }\n`);
-  const rules = rulesOf(parse(await print(...links, '--config', file, '--cluster-label', 'rack')));
-  expect(find(rules, 'CephOsdSlow')?.expr).toMatch(/> 0\.7 .* on \(rack\b/s);
-  expect(find(rules, 'CephOsdNearlyFull')).toMatchObject({
-    for: '1h',
-    annotations: {
-      runbook_url: 'https://wiki.example.net/runbooks/CephOsdNearlyFull.md',
-      dashboard_url: expect.stringMatching(
-        /^https:\/\/grafana\.example\.net\/d\/[\w-]+\?.*\$labels\.rack \$externalLabels\.rack\b/,
-      ),
-    },
+  const rules = rulesOf(parseRules(await print(...links, '--cluster-label', 'rack')));
+  expect(find(rules, 'RackwatchDown')?.annotations).toMatchObject({
+    runbook_url: 'https://wiki.example.net/runbooks/RackwatchDown.md',
+    dashboard_url: expect.stringMatching(/^https:\/\/grafana\.example\.net\/d\/rackwatch-self\?viewPanel=\d+$/),
   });
-  const allRules = rulesOf(parse(await print('--cluster-label', 'rack')));
-  const unquoted = allRules.map(({ expr }) => expr.replaceAll(/"[^"]*"/g, '""')).join('\n');
-  expect(unquoted).toMatch(/\bby \(rack\b/);
-  expect(unquoted).not.toMatch(/\bcluster\b/);
+  expect(rules.map(({ expr }) => expr).join()).not.toMatch(/\bcluster\b/);
   // Queries in annotations select the same cluster.
-  expect(find(rules, 'CephOsdNearlyFull')?.annotations?.['verdict']).toContain(
-    "rackwatch_verdict{rack=%q, part='cluster'",
-  );
-  expect(JSON.stringify(allRules)).not.toMatch(/\bcluster=%q/);
-  expect(find(rules, 'CephOsdFull')?.expr).toBe(find(shipped, 'CephOsdFull')?.expr);
-});
-
-test('rules of sources that the configuration lacks are omitted', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'rackwatch-rules-'));
-  const file = join(folder, 'rackwatch.yaml');
-  writeFileSync(file, 'sources: { lxd: { endpoints: ["unix:///s"] } }\n');
-  const names = rulesOf(parse(await print('--config', file))).map(({ alert }) => alert);
-  rmSync(folder, { recursive: true });
-  expect(names).toEqual(expect.arrayContaining(['MemberOffline', 'RackwatchDown', 'ClusterSilent', 'TargetSilent']));
-  const otherAlerts = [
-    'CephOsdDown',
-    'UnboundDown',
-    'CephSilent',
-    'OvnSilent',
-    'FrrRouterSilent',
-    'BmcSilent',
-    'RouteMissing',
-  ];
-  expect(otherAlerts.filter((name) => names.includes(name))).toEqual([]);
-});
-
-test.each([
-  ['nginx: { servers: [{ name: www1, url: "http://127.0.0.1/status" }] }', []],
-  ['lxd: { endpoints: ["unix:///s"] }', ['MemberLossNotSurvivable']],
-  ['incus: { endpoints: ["unix:///s"] }', ['MemberLossNotSurvivable']],
-  ['ovn: { northbound: ["tcp:127.0.0.1:6641"], southbound: ["tcp:127.0.0.1:6642"] }', ['MemberLossNotSurvivable']],
-  ['ceph: { managers: ["http://127.0.0.1:9283"] }', ['MemberLossNotSurvivable', 'OsdLossNotSurvivable']],
-])('survival alerts are printed only if they can fire with %s', async (source, expected) => {
-  const file = temporaryFile('rackwatch.yaml');
-  writeFileSync(file, `sources: { ${source} }\n`);
-  const rules = rulesOf(parse(await print('--config', file)));
-  expect(rules.filter(({ labels }) => labels?.['component'] === 'survival').map(({ alert }) => alert)).toEqual(
-    expected,
-  );
+  expect(find(rules, 'CephOsdNearlyFull')?.annotations?.['summary']).toMatch(/\{rack=%q.*\$labels\.rack /);
+  expect(JSON.stringify(rules)).not.toMatch(/\bcluster=%|abels\.cluster/);
 });
 
 test('rehearse needs an existing alert and an Alertmanager that responds', async () => {

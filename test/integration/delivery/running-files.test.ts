@@ -24,6 +24,9 @@ function watchdogOf(folder: string, cluster: string) {
   return { labels: { ...labels, cluster, alertname: 'Watchdog' }, annotations, startsAt: '2026-01-01' };
 }
 
+const linkIn = (folder: string) =>
+  /http:[^"\n]*?(?=\/runbooks)/.exec(readFileSync(join(folder, 'alerts/rules/rackwatch.yml'), 'utf8'))?.[0];
+
 /** Both programs run the files of `configure`, and only Alertmanager answers. two-commands.test.ts has the real ones. */
 async function setUp() {
   const fake = { status: 200, alerts: [] as object[], original: '', beforeStatus: async () => {} };
@@ -61,10 +64,10 @@ async function setUp() {
 test.each([
   ['a receiver', { notify: receiversOf(['slack']) }, [BOTH]],
   ['its severities', { notify: [{ ...receiversOf(['webhook'])[0], severities: ['critical'] }] }, [ALERTMANAGER]],
-  ['a delay', { limits: { 'RackwatchDown.for': '9m' } }, [PROMETHEUS]],
-  ['a threshold in PromQL', { limits: { AlertmanagerNotificationsFailing: 0.9 } }, [PROMETHEUS]],
+  ['the link to Grafana', { links: { grafana: 'http://192.0.2.6' } }, [BOTH]],
+  ['a delay', { limits: { 'CephOsdDown.for': '9m' } }, []],
   ['the link to the pages', { links: { rackwatch: 'http://192.0.2.5' } }, [BOTH]],
-  ['a threshold that rackwatch applies itself', { limits: { MemberMemoryFull: 0.1 } }, []],
+  ['a threshold', { limits: { MemberMemoryFull: 0.1 } }, []],
 ])('a change of %s is a fault until the programs have loaded it', async (_name, settings, faults) => {
   const { change, load, look, run } = await setUp();
   expect(await look()).toEqual([]);
@@ -160,11 +163,7 @@ test('an edited file need not take over the digest, but a change of its content'
   load();
   expect(await look()).toEqual([]);
   const listen = '127.0.0.1:1';
-  const links = {
-    rackwatch: /http:[^"\n]*?(?=\/runbooks)/.exec(
-      readFileSync(join(folder, 'alerts/rules/rackwatch.yml'), 'utf8'),
-    )?.[0],
-  };
+  const links = { rackwatch: linkIn(folder) };
   await change({ listen, links });
   expect([await look(), (await run('configure')).code, await look()]).toEqual([[PROMETHEUS], 0, []]);
   await change({ listen, links, notify: [{ ...receiversOf(['webhook'])[0], severities: ['critical'] }] });
@@ -207,7 +206,7 @@ test.each([
 
 test('an edited file with the current digest is a fault until it is loaded', async () => {
   const { change, folder, look, run } = await setUp();
-  await change({ limits: { 'RackwatchDown.for': '9m' } });
+  await change({ listen: '127.0.0.1:1', links: { rackwatch: linkIn(folder) } });
   await run('configure');
   appendFileSync(join(folder, 'alerts/rules/rackwatch.yml'), '# mine\n');
   expect([(await run('configure')).code, await look()]).toEqual([0, [PROMETHEUS]]);
@@ -266,7 +265,7 @@ test('an edit in the folder does not excuse the packages of Debian', async () =>
   const { app, change, folder, installation, look, run } = await setUp();
   configureDebian(app.config, createDebianRoot('0.28.1'), installation.file);
   appendFileSync(join(folder, 'alerts/rules/rackwatch.yml'), '# mine\n');
-  await change({ limits: { 'RackwatchDown.for': '11m' } });
+  await change({ notify: receiversOf(['webhook', 'mail']) });
   await run('configure', '--for', 'compose');
   rmSync(join(folder, 'alerts/rules/rackwatch.yml.new'));
   await run('configure', '--for', 'compose');

@@ -236,7 +236,7 @@ describe('the headline', () => {
     const alerts = [
       watchdog,
       alertOf('Foreign'),
-      alertOf('ProbeFailing'),
+      alertOf('ProbeFailing', { alert_id: '1' }),
       ...others.map((labels) => alertOf('CephPoolFillingUp', labels)),
     ];
     const { app, pass } = await setUp({ linked: { alerts } });

@@ -39,7 +39,9 @@ test('the npm package, which the Debian package contains, has the rules and no s
   });
   const [{ files }] = JSON.parse(output) as [{ files: { path: string }[] }];
   const packed = files.map(({ path }) => path);
-  expect(packed).toEqual(expect.arrayContaining(['dist/main.js', 'alerts/rules/lxd.yml', 'alerts/alertmanager.yml']));
+  expect(packed).toEqual(
+    expect.arrayContaining(['dist/main.js', 'alerts/rules/faults.yml', 'alerts/alertmanager.yml']),
+  );
   expect(packed.filter((path) => secretPaths().includes(path))).toEqual([]);
 });
 
@@ -57,7 +59,7 @@ function isSent(path: string, rules: readonly string[]): boolean {
 
 test('the build context of the image has the rules and no secret', () => {
   const rules = linesOf('.dockerignore');
-  expect(isSent('alerts/rules/lxd.yml', rules)).toBe(true);
+  expect(isSent('alerts/rules/faults.yml', rules)).toBe(true);
   expect(secretPaths().filter((path) => isSent(path, rules))).toEqual([]);
 });
 

@@ -8,6 +8,7 @@ import { LastVerdict } from '../../../src/verdict/store/last-verdict.ts';
 import { playAcceptedOutage, readVerdict } from '../../released/accepted-outage.ts';
 import { listFields, listLostFields } from '../../released/fields.ts';
 import { copyState, linesOf, read, releasesWith } from '../../released/releases.ts';
+import { withoutAliases } from '../../released/stored-outages.ts';
 import { pass, type Site, startSite } from '../../released/week.ts';
 import { finish, startSimulatedTime, stopSimulatedTime } from '../../support/scenarios/simulated-time.ts';
 import { temporaryFile } from '../../support/temporary.ts';
@@ -30,11 +31,11 @@ describe.each(releasesWith(STATE))('an accepted outage that was repaired under %
     read(release, 'accepted-outage/responses.json'),
   );
 
-  test('its end, its ended alerts and its healthy time are read whole', () => {
-    const { atMs, endedAlerts, outages, recoveries } = stored('.verdict');
-    for (const list of [endedAlerts, outages.list, recoveries]) expect(list).not.toHaveLength(0);
+  test('its end and its healthy time are read whole', () => {
+    const { atMs, outages, recoveries } = stored('.verdict');
+    for (const list of [outages.list, recoveries]) expect(list).not.toHaveLength(0);
     const verdict = new LastVerdict(log).read(copyState(release, STATE), atMs);
-    expect(verdict).toMatchObject({ endedAlerts, outages, recoveries });
+    expect(verdict).toMatchObject({ outages: withoutAliases(outages), recoveries });
   });
 
   test('its acceptances and its history are read whole', () => {

@@ -14,6 +14,7 @@ import { listFiles } from '../../cli/configure/folder.ts';
 import { listFields, listLostFields } from '../../released/fields.ts';
 import { CRASHED_INSTANCE, restartKilled, WITHOUT_ADDRESS } from '../../released/killed.ts';
 import { copyState, LATEST_RELEASE, pathOf, read, releasesWith } from '../../released/releases.ts';
+import { withoutAliases } from '../../released/stored-outages.ts';
 import { finish, startSimulatedTime, stopSimulatedTime } from '../../support/scenarios/simulated-time.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -43,7 +44,8 @@ describe.each(releasesWith(STATE))('the files of a killed process of %s', (relea
   });
 
   test('the findings, counts and outages are read whole', () => {
-    const { verdict, version, ...rest } = stored('.verdict');
+    // The alerts that had ended were only kept for the rules of that release, which send their closing messages.
+    const { endedAlerts, outages, verdict, version, ...rest } = stored('.verdict');
     const parts = verdict.parts.map((part: { findings: Record<string, unknown>[] }) => ({
       ...part,
       findings: part.findings.map(({ isAbsent, isPending, lost, many, ...fields }) => ({
@@ -56,6 +58,7 @@ describe.each(releasesWith(STATE))('the files of a killed process of %s', (relea
     }));
     expect(new LastVerdict(log).read(copyState(release, STATE), rest.atMs)).toMatchObject({
       ...rest,
+      ...(outages && { outages: withoutAliases(outages) }),
       verdict: { ...verdict, parts },
     });
   });

@@ -4,7 +4,7 @@ import type { FaultDefinition } from '../../../src/checks/framework/definition.t
 import type { Finding } from '../../../src/checks/framework/finding.ts';
 import { faultsByName } from '../../../src/checks/index.ts';
 import { thingOf } from '../../../src/model/things.ts';
-import { renderRules } from '../../../src/rules/render.ts';
+import { linksOf } from '../../../src/telemetry/alert-links.ts';
 import { renderLive } from '../../../src/ui/render.tsx';
 import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import { inputOf } from '../../checks/judging.ts';
@@ -21,13 +21,10 @@ function open({ app }: WatchedDemo, url: string): string {
 
 const cardOf = (html: string): string => textOf(/<article.*?<div class="actions">/s.exec(html)?.[0] ?? '');
 
-const linkOf = (alert: string, labels: Readonly<Record<string, string>>): string =>
-  renderRules({ pages: 'http://localhost' })
-    .find((rule) => rule.alert === alert)
-    ?.annotations?.['card_url']?.replaceAll(
-      /\{\{ \$labels\.(\w+) \| urlquery \}\}/g,
-      (_, name) => labels[name] ?? '',
-    ) ?? '';
+function linkOf(alert: string, labels: Readonly<Record<string, string>>): string {
+  const texts = { summary: '', description: '', verdict: '', sinceMs: 0 };
+  return linksOf({ fault: faultsByName.get(alert) as FaultDefinition, labels, runbook: alert, texts }, {}).card_url;
+}
 
 test.each([
   ['lxd', 'lxc'],

@@ -1,12 +1,10 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { FaultDefinition } from '../../../src/checks/framework/definition.ts';
 import { faults } from '../../../src/checks/index.ts';
 import { examine } from '../../../src/cli/doctor/examination.ts';
 import { askService } from '../../../src/cli/doctor/service.ts';
 import { systemClock } from '../../../src/engine/clock.ts';
 import { insights } from '../../../src/insights/index.ts';
 import { describeSetup } from '../../../src/model/watching/not-verified/setup.ts';
-import { renderRules } from '../../../src/rules/render.ts';
 import { sources } from '../../../src/sources/index.ts';
 import type { LxdFacts } from '../../../src/sources/lxd/facts.ts';
 import { indexFaults } from '../../../src/verdict/findings/fault-index.ts';
@@ -46,15 +44,13 @@ test('lists nothing if no input is missing', () => expect(list({})).toEqual([]))
 
 test('without Prometheus and node_exporter, every fault is either judged, not applicable, or listed once', () => {
   const alerts = listed({ isScraped: false, facts: {} });
-  const rules = renderRules();
   const hasCheck = (name?: string) => faults.some((fault) => fault.name === name && fault.check);
   for (const { judgedAs, name } of faults) {
-    const expr = rules.find(({ alert }) => alert === name)?.expr ?? '';
-    const needsNodeExporter =
-      ['HostDiskReadOnly', 'HostCpuSaturated', 'HostOverheating'].includes(name) ||
-      (/\bnode_/.test(expr) && name !== 'ConnectionsNearlyFull');
+    const needsNodeExporter = /^(Host[A-Z]|NatPortsExhausted)/.test(name);
     const isJudged = (hasCheck(name) || hasCheck(judgedAs)) && !needsNodeExporter;
-    const isAboutPrometheus = /^(Watchdog|Outage|Prometheus|Alert|Rackwatch(Scrapes|Replica|TooOld|Label))/.test(name);
+    const isAboutPrometheus = /^(Watchdog|Outage|Prometheus|Alert|Rackwatch(Scrapes|Replica|RulesOutdated|Label))/.test(
+      name,
+    );
     expect
       .soft(
         alerts.filter((alert) => alert === name),
@@ -62,13 +58,6 @@ test('without Prometheus and node_exporter, every fault is either judged, not ap
       )
       .toHaveLength(isJudged || isAboutPrometheus ? 0 : 1);
   }
-});
-
-test('lists a new fault by its definition alone', () => {
-  const definitions = [{ name: 'Novel', alert: { file: 'ceph', expr: 'up' } } as unknown as FaultDefinition];
-  expect(list({ definitions, isScraped: false })).toMatchObject([{ subject: 'Novel', alerts: ['Novel'] }]);
-  expect(listed({ definitions })).toEqual([]);
-  expect(listed({ definitions, isScraped: false, names: ['lxd'] })).toEqual([]);
 });
 
 test('lists every fault whose declared collector is switched off', () => {
@@ -93,13 +82,12 @@ test('omits the faults that one server without ZFS and Ceph cannot have', () => 
     instances: [],
   };
   const text = JSON.stringify(list({ names: ['lxd'], isScraped: false, facts }));
-  expect(text).toMatch(/saturated links.*RAID.*system disks/);
+  expect(text).toMatch(/RAID.*system disks/);
   expect(text).not.toMatch(/zfs|ceph|osd|ovn|bgp|maintenance|VersionsDiffer|MemberLoss|AgentGone/i);
 });
 
 test('a relayed node_exporter only covers the values that it has', () => {
   expect(listed({ facts: host({ zpools: [] }) })).toEqual(['HostZfsPoolUnhealthy']);
-  expect(listed({ isScraped: false })).toContain('HostClockFree');
   expect(listed({ facts: host({ missesExt4Errors: true }) })).toEqual(['HostDiskReadOnly']);
   const btrfs = { missesBtrfsErrors: true, hostFilesystems: [disk({ fstype: 'btrfs' })] };
   expect(listed({ facts: host(btrfs) })).toEqual(['HostDiskReadOnly']);

@@ -33,11 +33,13 @@ node_timex_sync_status 0
 bmc_up{member="other"} 0
 `;
 
+const OURS = ['Outage', 'CephOsdDown'];
+
 /** The first job in the output of `configure`, or in the README. */
 const parseJob = (text: string) => parse(/^( +)scrape_configs:\n(\1 .*\n)+/m.exec(text)?.[0] ?? '').scrape_configs[0];
 
-/** `/metrics` after all reads have succeeded. */
-async function readPage(configFile: string): Promise<string> {
+/** `/metrics` after all reads have succeeded, and once it has these alerts. */
+async function readPage(configFile: string, alerts: readonly string[] = []): Promise<string> {
   const app = new App({
     config: loadConfig(configFile, sources, insights),
     sources,
@@ -46,7 +48,11 @@ async function readPage(configFile: string): Promise<string> {
   });
   const scrapeAll = async () => {
     const text = Buffer.concat(await app.scrape(app.deadline(60_000))).toString();
-    return !/^rackwatch_(target_up|collector_success)\{.* 0$/m.test(text) && text;
+    return (
+      alerts.every((name) => text.includes(`{alertname="${name}"`)) &&
+      !/^rackwatch_(target_up|collector_success)\{.* 0$/m.test(text) &&
+      text
+    );
   };
   return until(scrapeAll, { what: 'all reads succeed', timeoutMs: 180_000 }).finally(() => app.close());
 }
@@ -57,9 +63,10 @@ async function startSite(changes: { labels?: object; job?: object }) {
   onTestFinished(() => rack.close());
   rack.state.faults.downOsds.add(5);
   for (const peer of ['192.0.2.1', '192.0.2.2']) rack.state.faults.downPeers.add(peer);
+  const limits = { 'CephOsdDown.for': '1s' };
   const { ceph, frr } = rack.sources as Record<string, { managers: string[] }>;
-  const { change, file, folder } = createFolder({ sources: { ceph, frr }, links: { cluster: 'home' } });
-  const page = await readPage(file);
+  const { change, file, folder } = createFolder({ sources: { ceph, frr }, limits, links: { cluster: 'home' } });
+  const page = await readPage(file, OURS);
   const { stdout } = await runCommand('configure', '--for', 'existing', '--config', file);
   const { scrape_interval: _, scrape_timeout: __, ...job } = parseJob(stdout);
   const prometheus = await startPrometheus({
@@ -80,13 +87,9 @@ async function startSite(changes: { labels?: object; job?: object }) {
   await until(isSettled, { what: 'five scrapes of each job' });
   const listOurs = async () => {
     const ours = (await prometheus.alerts({ ruleset: 'rackwatch' })).map(({ labels }) => labels);
-    return [
-      ...new Set(
-        ours.filter(({ explained, severity }) => !explained && severity !== 'none').map(({ alertname }) => alertname),
-      ),
-    ];
+    return [...new Set(ours.filter(({ severity }) => severity !== 'none').map(({ alertname }) => alertname))];
   };
-  change({ sources: { ceph, frr }, links: { cluster: 'home', prometheus: prometheus.url } });
+  change({ sources: { ceph, frr }, limits, links: { cluster: 'home', prometheus: prometheus.url } });
   const linked = loadConfig(file, sources, insights);
   return { prometheus, listOurs, askDoctor: async () => listRuleProblems(linked, await readLinkedRules(linked)) };
 }
@@ -177,7 +180,7 @@ describeLab('prometheus', () => {
 
   test('the rules only report this cluster, and those of Debian for Ceph work as before', async () => {
     const { askDoctor, listOurs, prometheus } = await startSite({ labels: { env: 'prod', zone: 'a' } });
-    await expect.poll(listOurs, { timeout: 30_000 }).toEqual(expect.arrayContaining(['BgpTransitLost', 'CephOsdDown']));
+    await expect.poll(listOurs, { timeout: 30_000 }).toEqual(expect.arrayContaining(OURS));
     expect(await prometheus.query('ALERTS{ruleset="rackwatch", cluster!="home"}')).toEqual([]);
     expect(await prometheus.alerts({ alertname: 'CephOSDDown' })).toMatchObject([
       { annotations: { description: expect.stringContaining('osd.5') } },
@@ -189,18 +192,16 @@ describeLab('prometheus', () => {
     expect(await askDoctor()).toEqual([]);
   });
 
-  test('a label of ours on the target removes no alert, and an alert and doctor name it', async () => {
+  test('a label of ours on the target removes no alert, and an alert and doctor report it', async () => {
     const { askDoctor, listOurs } = await startSite({ labels: { role: 'monitoring' } });
     await expect
       .poll(listOurs, { timeout: 30_000 })
-      .toEqual(expect.arrayContaining(['BgpTransitLost', 'RackwatchLabelConflict']));
-    expect(await askDoctor()).toMatchObject([
-      { problem: 'The target of rackwatch has a label that its alerts need: role' },
-    ]);
+      .toEqual(expect.arrayContaining([...OURS, 'RackwatchLabelConflict']));
+    expect(await askDoctor()).toMatchObject([{ problem: 'The target of rackwatch has a label that its alerts need' }]);
   });
 
-  test('a job without the label of the cluster does not end all alerts unnoticed', async () => {
+  test('a job without the label of the cluster has all alerts', async () => {
     const { listOurs } = await startSite({ job: { relabel_configs: [] } });
-    expect(await listOurs()).toEqual(['RackwatchDown']);
+    await expect.poll(listOurs, { timeout: 30_000 }).toEqual(expect.arrayContaining(OURS));
   });
 });

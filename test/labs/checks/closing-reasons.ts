@@ -1,37 +1,35 @@
 import { expect } from 'vitest';
-import { faultsByName } from '../../../src/checks/index.ts';
 import { Page } from '../../support/labs/page.ts';
 
-/** Follows the alerts and outages of one scrape through later ones, and keeps the last reason for the end of each. */
+/** Follows the firing alerts of one scrape through later ones, and keeps the last reason for the end of each. */
 export class ClosingReasons {
-  readonly #reasons = new Map<string, string>();
+  /** By the id of the alert. */
+  readonly #ends = new Map<string, { readonly alert: string; reason: string }>();
 
   constructor(metrics: string) {
-    for (const { id } of [...listSeries(metrics, 'rackwatch_alert'), ...listSeries(metrics, 'rackwatch_outage_info')])
-      this.#reasons.set(id, 'none');
+    const texts = listLabels(metrics, TEXT);
+    for (const { alert_id = '', ...labels } of listLabels(metrics, 'rackwatch_alert_firing_timestamp_seconds')) {
+      const hasEnded = texts.some((text) => text['alert_id'] === alert_id && text['last_seen']);
+      if (hasEnded || labels['alertname'] === 'MemberInMaintenance') continue;
+      this.#ends.set(alert_id, { alert: JSON.stringify(labels), reason: 'none' });
+    }
   }
 
   add(metrics: string): this {
-    for (const name of ['rackwatch_alert_ended_info', 'rackwatch_outage_info'])
-      for (const { id, reason } of listSeries(metrics, name))
-        if (reason && this.#reasons.has(id)) this.#reasons.set(id, reason);
+    for (const { alert_id = '', end_reason } of listLabels(metrics, TEXT)) {
+      const end = this.#ends.get(alert_id);
+      if (end && end_reason) end.reason = end_reason;
+    }
     return this;
   }
 
-  expectAll(reason: RegExp): void {
-    expect(
-      [...this.#reasons].filter(([, own]) => !reason.test(own)),
-      `ends that are not ${reason}`,
-    ).toEqual([]);
+  expectAll(expected: RegExp): void {
+    const others = [...this.#ends.values()].filter(({ reason }) => !expected.test(reason));
+    expect(others, `ends that are not ${expected}`).toEqual([]);
   }
 }
 
-function listSeries(metrics: string, name: string) {
-  const { samples } = new Page(metrics.match(new RegExp(`^${name}\\{.*\\n`, 'gm'))?.join('') ?? '');
-  return samples
-    .filter(({ labels }) => faultsByName.get(labels['alert'] ?? '')?.alert.severity !== 'none')
-    .map(({ labels: { away: _, end_reason: reason, explained_by: __, sources: ___, ...labels } }) => {
-      const id = labels['outage'] ?? Object.values(labels).filter(Boolean).join(' ');
-      return { id, reason };
-    });
-}
+const TEXT = 'rackwatch_alert_text_local_seconds';
+
+const listLabels = (metrics: string, name: string) =>
+  new Page(metrics.match(new RegExp(`^${name}\\{.*\\n`, 'gm'))?.join('') ?? '').samples.map(({ labels }) => labels);

@@ -92,9 +92,7 @@ async function expectLaws({ name, steps }: Scenario, setup: Setup | undefined): 
   });
   expect(states).toEqual(expected ? expect.objectContaining(expected) : {});
   await expectAlerts(name, outcome);
-  new ClosingReasons(outcome.recording.scrapes.at(-1)?.text ?? '')
-    .add(outcome.textAfterAcceptance)
-    .expectAll(/^accepted until /);
+  new ClosingReasons(outcome.scrapes.at(-1) ?? '').add(outcome.textAfterAcceptance).expectAll(/^accepted until /);
   await expectRecovery(demo);
 }
 

@@ -4,7 +4,9 @@ import { renderStatus } from '../../../src/cli/status-text.ts';
 import { instances } from '../../../src/demo/rack.ts';
 import { toVerdictResponse } from '../../../src/http/responses/verdict.ts';
 import { reportOf } from '../../../src/report/report.ts';
+import { prepareTexts } from '../../../src/verdict/alerts/texts.ts';
 import type { LatestResult } from '../../../src/verdict/records.ts';
+import { reportAlertsOf } from '../../support/scenarios/watched-demo.ts';
 import { listRows, render } from './one-model.ts';
 
 /** The objects that a table shows as broken, as `PROJECT/NAME`. */
@@ -35,9 +37,9 @@ export function expectOneStory(app: App, metrics: string): void {
     : brokenIn(render(app, '/instances') + render(app, '/instances?page=2'), 'instances');
   expectInVerdict(app, lost, metrics);
   expectInPast(app, lost);
-  expectInMessages(lost, metrics);
+  expectInMessages(app, lost, metrics);
   expectEgress(app, metrics);
-  expectOneDescription(app, metrics);
+  expectOneDescription(app);
 }
 
 function expectInVerdict(app: App, lost: readonly string[], metrics: string): void {
@@ -68,12 +70,16 @@ function expectInPast(app: App, lost: readonly string[]): void {
     expect(render(app, `/instances?show=uptime&q=${name}`), `uptime of ${name}`).not.toMatch(/>100\s%/);
 }
 
+/** What each pending or firing alert would say. */
+const listDescriptions = (app: App): readonly string[] =>
+  (reportAlertsOf(app)?.active ?? []).map(prepareTexts(latestOf(app).verdict)).map((texts) => texts.description);
+
 /** A list of affected instances has their number and their first names. An alert about one instance names it itself. */
-function expectInMessages(lost: readonly string[], metrics: string): void {
+function expectInMessages(app: App, lost: readonly string[], metrics: string): void {
   if (lost.length === 0) return;
-  const diagnoses = seriesOf(metrics, 'rackwatch_alert_diagnosis_info');
+  const descriptions = listDescriptions(app);
   if (lost.length > 3) {
-    const lists = diagnoses.map((series) => labelOf(series, 'affected').replace(/.*; /, '')).filter(Boolean);
+    const lists = descriptions.flatMap((text) => /Affected: (?:.*; )?(.*)\.$/.exec(text)?.[1] ?? []);
     expect(lists).not.toEqual([]);
     for (const list of lists) {
       const [first, second, third, more] = list.split(/, | and /);
@@ -82,7 +88,7 @@ function expectInMessages(lost: readonly string[], metrics: string): void {
     return;
   }
   const own = seriesOf(metrics, 'rackwatch_finding').filter((series) => /thing="(instance|nic)\./.test(series));
-  for (const name of lost) expect([...diagnoses, ...own].join('\n')).toContain(name);
+  for (const name of lost) expect([...descriptions, ...own].join('\n')).toContain(name);
 }
 
 function expectEgress(app: App, metrics: string): void {
@@ -94,7 +100,7 @@ function expectEgress(app: App, metrics: string): void {
 }
 
 /** Expects the same incidents on the cards, in `status` and among the things to do, and no measured value in a label. */
-function expectOneDescription(app: App, metrics: string): void {
+function expectOneDescription(app: App): void {
   const latest = latestOf(app);
   const { groups } = latest.verdict;
   const cards = render(app, '/').replaceAll('&quot;', '"').split('class="card incident').slice(1);
@@ -113,7 +119,8 @@ function expectOneDescription(app: App, metrics: string): void {
         .todo.map(({ detail }) => detail)
         .join(),
     ).toContain(first.what);
-  const causes = seriesOf(metrics, 'rackwatch_alert_diagnosis_info').map((series) => labelOf(series, 'cause'));
-  for (const cause of [...causes, ...groups.map(({ stableWhat }) => stableWhat)])
-    expect(cause).not.toMatch(/\d (%|°C|dBm|s\b|days?|hours?|times|slow|objects?|placement|addresses|connections)/);
+  for (const { stableWhat } of groups)
+    expect(stableWhat).not.toMatch(
+      /\d (%|°C|dBm|s\b|days?|hours?|times|slow|objects?|placement|addresses|connections)/,
+    );
 }

@@ -52,15 +52,11 @@ export const worstFault = (): string =>
     },
   );
 
-/** Test for promtool: without the label `cluster`, the alerts of other rules are not counted, nor are explained ones. */
+/** Test for promtool: without the label `cluster`, the alerts of other rules are not counted. */
 export const foreignAlerts = (): string =>
   toTestFile({
     series: {
       'instance:rackwatch_scrapes:success_ratio3m': '1x10',
-      'ALERTS{alertname="InstanceDown", alertstate="firing", severity="critical", component="lxd", explained="true"}':
-        '1x10',
-      'ALERTS{alertname="CephOsdDown", alertstate="firing", severity="warning", component="ceph", explained="true"}':
-        '1x10',
       'ALERTS{alertname="BackupFailed", alertstate="firing", severity="critical"}': '1x10',
       'ALERTS{alertname="MemberOffline", alertstate="firing", severity="critical", component="lxd"}': '1x10',
     },

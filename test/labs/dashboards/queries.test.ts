@@ -19,7 +19,7 @@ describeLab('promtool', () => {
     ['dashboards count unplugged power supplies as failed', failedSupplies],
     ['dashboards do not show a silent BMC as healthy', silentBmc],
     ['dashboards name the worst fault', worstFault],
-    ['dashboards ignore explained alerts and those of other rules', foreignAlerts],
+    ['dashboards ignore the alerts of other rules', foreignAlerts],
     ['dashboards show the CPU usage of hosts, or mark the sum of their instances', hostCpu],
     ['dashboards show the used memory of hosts, or mark the sum of their instances', hostMemory],
     ['dashboards show the sensors of servers with and without a BMC', hostSensors],

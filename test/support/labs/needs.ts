@@ -78,7 +78,7 @@ const binaries = {
   prometheus: 'prometheus promtool',
   'victoria metrics': 'victoria-metrics vmalert',
   alertmanager: 'prometheus promtool prometheus-alertmanager amtool',
-  'newest alertmanager': newest('prometheus promtool prometheus-alertmanager amtool'),
+  'newest alertmanager': newest('prometheus promtool prometheus-alertmanager amtool victoria-metrics vmalert'),
   tinyproxy: 'tinyproxy',
   'newest ntfy': ntfyPrograms.join(' '),
   'newest compose': newest('docker-compose'),

@@ -1,14 +1,14 @@
 #!/bin/bash
-# newest.sh SUITE: downloads Prometheus, Alertmanager, ntfy, Compose and OVN of trixie or sid, and the exporters of sid, to
-# ${TMPDIR:-/tmp}/rackwatch-lab/SUITE: `bin` contains the programs, `root` all packages (used for the schemas of OVN),
+# newest.sh SUITE: downloads Prometheus, Alertmanager, VictoriaMetrics, ntfy, Compose and OVN of trixie or sid, and the
+# exporters of sid, to ${TMPDIR:-/tmp}/rackwatch-lab/SUITE: `bin` contains the programs, `root` all packages (used for the schemas of OVN),
 # and `versions` the versions. The programs need at most the C library of Debian 12. Does not install anything or change
 # apt's lists and caches. Remove the folder to download them again.
 set -euo pipefail
 suite=${1:-}
 [[ $suite =~ ^(trixie|sid)$ ]] || { echo 'usage: newest.sh trixie|sid' >&2; exit 2; }
 newest=${TMPDIR:-/tmp}/rackwatch-lab/$suite
-packages=(prometheus promtool prometheus-alertmanager ntfy docker-compose ovn-central)
-programs=(usr/bin/{prometheus,promtool,prometheus-alertmanager,amtool,ntfy} usr/libexec/docker/cli-plugins/docker-compose)
+packages=(prometheus promtool prometheus-alertmanager victoria-metrics ntfy docker-compose ovn-central)
+programs=(usr/bin/{prometheus,promtool,prometheus-alertmanager,amtool,victoria-metrics,vmalert,ntfy} usr/libexec/docker/cli-plugins/docker-compose)
 if [ "$suite" = sid ]; then
   packages+=(prometheus-{blackbox,frr,ipmi,snmp}-exporter)
   programs+=(usr/bin/prometheus-{blackbox,frr,ipmi,snmp}-exporter)

@@ -33,7 +33,7 @@ const ownRoutes = {
 /** The operator's alerts. They look like ours, like the targets of our inhibition rules, and like their sources. */
 const ownAlerts = [
   { alertname: 'PostgresDown', severity: 'critical' },
-  { alertname: 'BackupLate', severity: 'info', maintenance: 'expected' },
+  { alertname: 'AlertingInterrupted', severity: 'info', name: 'Prometheus' },
   { alertname: 'Watchdog', severity: 'none' },
   { alertname: 'CephOsdDown', severity: 'warning', component: 'ceph' },
   { alertname: 'CephSilent', severity: 'critical', component: 'ceph' },
@@ -101,13 +101,20 @@ describeLab(lab, () => {
       const after = await startWith({ ...added, route, receivers: [...own.receivers, ...added.receivers] }, etc);
       const rules = readRules(`${folder}/alerts/rules`);
       const ours = (alertname: string, labels: object) => ({
-        labels: { ...rules.find(({ alert }) => alert === alertname)?.labels, alertname, job: 'rackwatch', ...labels },
+        labels: {
+          ...rules.find(({ alert }) => alert === alertname)?.labels,
+          ruleset: 'rackwatch',
+          alertname,
+          job: 'rackwatch',
+          ...labels,
+        },
         startsAt: new Date(Date.now() - 60_000).toISOString(),
       });
       await post(after, [
         ours('Watchdog', {}),
         ours('MemberOffline', { cluster, absent: 'm1', member: 'm1' }),
-        ours('MemberLossNotSurvivable', { cluster }),
+        ours('RackwatchDown', { cluster }),
+        ours('AlertingInterrupted', { cluster, name: 'Prometheus' }),
         ours('CephOsdDown', { cluster, absent: 'm2' }),
       ]);
       await until(() => sink.bodiesOf('heartbeat')[0] && sink.bodiesOf('slack').join().includes('MemberOffline'), {
@@ -115,7 +122,7 @@ describeLab(lab, () => {
       });
       expect(await after.statesOf('own')).toEqual(await before.statesOf('own'));
       expect(await after.statesOf('rackwatch')).toMatchObject({
-        MemberLossNotSurvivable: 'suppressed rackwatch-slack-warning',
+        AlertingInterrupted: expect.stringMatching(/^suppressed /),
         CephOsdDown: 'active rackwatch-slack-warning',
       });
     },

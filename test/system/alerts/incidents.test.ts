@@ -22,7 +22,8 @@ function withRulesOfCeph(recording: Recording): Timeline {
 const setup = Object.fromEntries(sources.map(({ name }) => [name, {}]));
 const withNativeCeph = { ...setup, ceph: { collectors: { families: true } } };
 
-const namesIn = (timeline: Timeline) => [...new Set(timeline.flat().map(({ alertname }) => alertname))];
+const namesIn = ({ scrapes }: Recording) =>
+  scrapes.flatMap(({ text }) => text?.match(/(?<=^rackwatch_alert\{alert=")\w+/gm) ?? []);
 
 /** The messages with all sources of the demo, until each inhibition has ended. */
 describeLab('promtool', () => {
@@ -71,8 +72,8 @@ describeLab('promtool', () => {
       [1020, (state) => state.revive('langara')],
       [1020, (state) => state.restore('langara')],
     ];
-    const { messages, timeline } = await play({ setup, events, aftermath: 1200 });
-    expect(namesIn(timeline)).toEqual(
+    const { messages, recording, timeline } = await play({ setup, events, aftermath: 1200 });
+    expect(namesIn(recording)).toEqual(
       expect.arrayContaining([
         'MemberOffline',
         'MemberHealedAway',

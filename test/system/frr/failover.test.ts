@@ -1,20 +1,27 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { faultsByName } from '../../../src/checks/index.ts';
 import { describeMessage, messagesOf, sentTo } from '../../alerts/messages/play.ts';
 import { evaluate } from '../../alerts/messages/prometheus.ts';
-import { STEP_SECONDS, timeOfScrape } from '../../alerts/messages/recording.ts';
+import { timeOfScrape } from '../../alerts/messages/recording.ts';
 import { ask, type FrrVersion, socketsOf, startFrr, stopFrr, vtysh } from '../../support/labs/frr.ts';
 import { describeLab, run, until } from '../../support/labs/lab.ts';
+import { Page } from '../../support/labs/page.ts';
 import { type Running, start } from '../../support/labs/process.ts';
 import { type Rackwatch, startRackwatch } from '../../support/labs/rackwatch.ts';
 
 const routers = ['r1', 'r2', 'r3'];
 const daemons = ['zebra', 'bgpd', 'bfdd', 'vrrpd', 'watchfrr'];
 
-/** Plays the scrapes through the shipped rules and routes. The last one lasts until all delays are over. */
-function mailsFor(texts: readonly string[], startMs: number): readonly string[] {
+/** Plays the scrapes through the shipped rules and routes. Adds the alerts of the last one whose delay is not over yet. */
+function mailsFor(texts: readonly string[]): readonly string[] {
   const scrapes = texts.map((text, step) => ({ step, at: timeOfScrape(step), text, cards: [] }));
-  const timeline = evaluate([{ startMs, scrapes, steps: scrapes.length + 900 / STEP_SECONDS }]);
-  return sentTo('mail', messagesOf(timeline)).map(describeMessage);
+  const timeline = evaluate([{ scrapes, steps: scrapes.length + 4 }]);
+  const pending = new Page(texts.at(-1) ?? '')
+    .find('rackwatch_alert', { phase: 'pending' })
+    .filter(({ labels }) => !labels['explained_by'])
+    .map(({ labels: { alert = '' } }) => `${faultsByName.get(alert)?.alert.severity} ${alert}`)
+    .filter((text) => /^(critical|warning) /.test(text));
+  return [...sentTo('mail', messagesOf(timeline)).map(describeMessage), ...new Set(pending)];
 }
 
 function testFailover(version: FrrVersion): void {
@@ -71,7 +78,6 @@ function testFailover(version: FrrVersion): void {
 
   test('a silent VRRP master is one incident and one notification', { timeout: 400_000 }, async () => {
     const texts = [await untilHealthy()];
-    const startMs = Date.now();
     await dropPackets('r1');
     await until(() => isMaster('r2'), { what: 'r2 has taken over' });
     // These scrapes end while the read of r1 is still pending.
@@ -92,7 +98,7 @@ function testFailover(version: FrrVersion): void {
     expect(incidents, sentence).toHaveLength(1);
     expect(sentence).toContain('router r1 does not answer');
     expect(texts.at(-1)).not.toContain('check="VrrpMasterCount"');
-    expect(mailsFor(texts, startMs)).toEqual(['warning FrrRouterSilent']);
+    expect(mailsFor(texts)).toEqual(['warning FrrRouterSilent']);
   });
 
   test('a silent third router does not hide a split brain', { timeout: 400_000 }, async () => {

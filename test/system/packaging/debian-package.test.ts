@@ -35,7 +35,7 @@ describeLab('debian package', () => {
 
   test('the package contains the rules, and no secrets of the checkout', async () => {
     const files = (await run('dpkg-deb', ['--contents', file])).split('\n').map((line) => line.split(' ./').at(-1));
-    expect(files).toContain('usr/share/rackwatch/alerts/rules/lxd.yml');
+    expect(files).toContain('usr/share/rackwatch/alerts/rules/faults.yml');
     expect(files).toContain('usr/lib/rackwatch/LICENSE');
     expect(secretPaths().filter((path) => files.includes(`usr/share/rackwatch/${path}`))).toEqual([]);
   });

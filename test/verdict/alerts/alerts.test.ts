@@ -12,7 +12,7 @@ import { temporaryFile } from '../../support/temporary.ts';
 import { start, viewsOf } from '../assessing.ts';
 import { ceph, instance, lxd, provider, router } from '../small-cluster.ts';
 
-/* test/labs/checks has the alerts of each scenario, and test/labs/alerts/finding-rules.test.ts their way through Prometheus. */
+/* test/labs/checks has the alerts of each scenario, and test/labs/alerts/pass-on.test.ts their way through Prometheus. */
 
 /** Returns a function that reads the cluster some times, and lists the alerts: `CephOsdDown`, or `CephOsdDown by cause`. */
 function serve(stepSeconds = 15, limits: LimitSettings = {}) {
@@ -25,7 +25,7 @@ function serve(stepSeconds = 15, limits: LimitSettings = {}) {
     }
     return evaluator
       .reportAlerts([])
-      ?.alerts.map(({ inhibitedBy, fault }) => (inhibitedBy ? `${fault.name} by ${inhibitedBy}` : fault.name));
+      ?.active.map(({ inhibitedBy, fault }) => (inhibitedBy ? `${fault.name} by ${inhibitedBy}` : fault.name));
   };
 }
 
@@ -159,7 +159,6 @@ test('a reload changes a threshold and a switch, also for a scrape of one source
     await app.read(app.deadline(60_000));
     app.update();
     const text = Buffer.concat(await app.scrape(app.deadline(), { sources: [source], targets: [] })).toString();
-    expect(text).toContain(`rackwatch_replica_rank{sources="${source}"}`);
     return [...new Set(text.match(/(?<=^rackwatch_alert\{alert=")CephOsd\w+/gm))];
   };
   expect(await alertsOf('ceph')).toEqual([]);

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { decodeLog } from '../../../src/protocols/ceph-monitor/answers/log.ts';
-import { listDiagnoses } from '../../../src/verdict/alerts/diagnoses.ts';
 import { fixture } from '../../sources/ceph/cluster-with-key.ts';
 import { textOf } from '../../ui/render.ts';
+import { listMessages } from '../alerts/messages.ts';
 import { ceph, instance, lxd } from '../small-cluster.ts';
 import { failure, observe, START_MS } from './observing.ts';
 
@@ -103,14 +103,13 @@ describe('the log of a BMC', () => {
     const hint = 'The BMC of a has logged overheating';
     expect(result.verdict.incidents).toHaveLength(1);
     expect(textOf(result.page('/'))).toContain(hint);
-    expect(listDiagnoses(result)).toContainEqual({
-      alert: 'MemberOffline',
+    const message = listMessages(result).find(({ alert }) => alert === 'MemberOffline');
+    expect(message).toMatchObject({
       labels: { member: 'a' },
-      cause: 'a is powered off',
-      affected: 'p/web',
-      hint,
+      summary: 'a is powered off',
+      description: expect.stringMatching(`^${hint}.* Affected: p/web.$`),
     });
-    expect(JSON.stringify(listDiagnoses(result))).not.toMatch(/foreign|words/);
+    expect(JSON.stringify(message)).not.toMatch(/foreign|words/);
   });
 
   test.each([

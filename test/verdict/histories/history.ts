@@ -68,7 +68,7 @@ class History {
       this.#verdict = this.#evaluator.update(this.world.read(), this.world.nowMs).verdict;
       const samples = scrapeAlerts(this.#evaluator);
       this.trace.add(this.#seconds, samples);
-      const messages = this.pager.scrape(samples, stepMs);
+      const messages = this.pager.scrape(samples);
       this.judge.observe(
         { headline: this.headline, shown: this.#listShown(), messages, open: this.pager.open },
         judgedMs,
@@ -134,7 +134,6 @@ class History {
     this.world.forgetEvents();
     this.world.advance(1000 * absentSeconds);
     this.#seconds += absentSeconds;
-    this.pager.dropPending();
     this.#evaluator = start(this.#stateFile);
   }
 

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { Limits } from '../../../src/checks/framework/template.ts';
+import type { Limits } from '../../../src/checks/framework/limit.ts';
 import type { TargetView } from '../../../src/engine/target.ts';
 import { findingsOf, type Verdict } from '../../../src/verdict/incidents/verdict.ts';
 import { appendAcceptances } from '../../../src/verdict/silences/acceptances/files.ts';
@@ -71,7 +71,9 @@ export class HomeServer {
   }
 
   get endReasons() {
-    return this.#evaluator.reportAlerts([])?.resolved.map(({ endReason }) => endReason?.reason);
+    return this.#evaluator
+      .reportAlerts([])
+      ?.firing.flatMap(({ endedAtMs, endReason }) => (endedAtMs === undefined ? [] : [endReason?.reason]));
   }
 
   get records() {
@@ -149,14 +151,14 @@ export class HomeServer {
   }
 
   #notify(): void {
-    const { alerts, openOutages, resolved } = this.#evaluator.reportAlerts([]) ?? expect.unreachable();
+    const { active, firing: exposed, openOutages } = this.#evaluator.reportAlerts([]) ?? expect.unreachable();
     const ofOutages = openOutages.map(({ absence, endReason, id, isCritical, texts: { hint, title } }) => ({
       id,
       text: `${isCritical ? 'critical' : 'warning'}: ${title}${hint && `. ${hint}`}`,
       end: `${endReason?.reason ?? 'ended'}: ${absence?.closingTitle ?? title}`,
     }));
     // These have the shortest delay. The stories in test/alerts/messages run the real rules.
-    const ofAlerts = alerts.flatMap(({ fault, inhibitedBy, labels }) => {
+    const ofAlerts = active.flatMap(({ fault, inhibitedBy, labels }) => {
       const id = `${fault.name} ${labels['name']}`;
       return fault.alert.for?.[0] === '1m' && (!inhibitedBy || this.#open.has(id)) ? { id, text: id, end: '' } : [];
     });
@@ -164,7 +166,7 @@ export class HomeServer {
     const open = new Map(firing.map(({ end, id }) => [id, end]));
     for (const { id, text } of firing) if (!this.#open.has(id)) this.messages.push(text);
     const reasons = new Map(
-      resolved.map(({ endReason, fault, labels }) => [`${fault.name} ${labels['name']}`, endReason?.reason]),
+      exposed.map(({ endReason, fault, labels }) => [`${fault.name} ${labels['name']}`, endReason?.reason]),
     );
     for (const [id, end] of this.#open)
       if (!open.has(id)) this.messages.push(end || `${reasons.get(id) ?? 'ended'}: ${id}`);

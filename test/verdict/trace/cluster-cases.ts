@@ -1,4 +1,4 @@
-import { appendAcceptances } from '../../../src/verdict/silences/acceptances/files.ts';
+import { readFileSync } from 'node:fs';
 import { INNER, web, cluster as withProbe } from '../../checks/probes/cluster.ts';
 import type { ObservedCluster } from '../../insights/targets.ts';
 import { ceph, instance, lxd } from '../small-cluster.ts';
@@ -148,9 +148,12 @@ export const clusterCases = {
     history(healthy, [webDown, 60], [healthy, 100], [webDown, 60])(cluster);
   },
   'outage.exposeEnded': crashAndRepair,
-  'outage.keepResolved': (cluster) => {
+  'outage.keepResolved': async (cluster) => {
     history(healthy, [webDown, 60], [healthy, 400])(cluster);
-    cluster.note(`${cluster.evaluator.reportAlerts([])?.outages.length} outages are remembered`);
+    await cluster.restart(0);
+    cluster.note(
+      `${readFileSync(`${cluster.stateFile}.verdict`, 'utf8').includes('"instance.p.web"') ? 'an' : 'no'} outage is stored`,
+    );
   },
   'alert.confirmingRead': (cluster) => {
     cluster.hold(healthy, 60);
@@ -165,20 +168,20 @@ export const clusterCases = {
     [{ ...bOffline, ...ceph([2]) }, 90],
     [{ ...healthy, ...ceph([2]) }, 400],
   ),
-  'alert.keepInhibitedWithoutFinding': history(
-    { ...healthy, ...ceph() },
-    [{ ...bOffline, ...ceph([2]) }, 90],
-    [{ ...healthy, ...ceph() }, 400],
-  ),
-  'alert.keepResolved': crashAndRepair,
-  'alert.keepPeriod': crashAndRepair,
-  'alert.keepSilenced': (cluster) => {
-    history(healthy, [webDown, 60])(cluster);
-    const finding = { check: 'InstanceDown', thing: 'instance.p.web', state: 'broken' } as const;
-    appendAcceptances(cluster.stateFile, [{ ...finding, unread: [], untilMs: cluster.nowMs + 86_400_000 }]);
-    cluster.hold(webDown, 30);
-    cluster.stepSeconds = 300;
-    cluster.hold(healthy, 5400);
+  'alert.jitter': (cluster) => {
+    cluster.hold(ceph(), 60);
+    cluster.stepSeconds = 14.925;
+    cluster.hold(ceph([1]), 360);
+  },
+  'alert.keepFiring': history(ceph(), [ceph([1]), 360], [ceph(), 400]),
+  'alert.keepTexts': (cluster) => {
+    history(ceph(), [ceph([1]), 360], [{ ...ceph([1]), ...webDown }, 660])(cluster);
+    cluster.note(cluster.evaluator.reportAlerts([])?.firing.at(-1)?.texts.verdict ?? '');
+  },
+  'alert.keepWhileDown': async (cluster) => {
+    history(ceph(), [ceph([1]), 360])(cluster);
+    await cluster.restart(25 * 3600);
+    cluster.hold(ceph([1]), 60);
   },
   'startup.maxFirstRead': (cluster) => cluster.hold(healthy, 300, ceph()),
   'startup.confirmOutages': history(healthy),

@@ -1,6 +1,8 @@
 import { expect, onTestFinished } from 'vitest';
+import { faultsByName } from '../../../src/checks/index.ts';
 import type { Emit } from '../../../src/engine/metric.ts';
 import { emitAlerts } from '../../../src/telemetry/alert-metrics.ts';
+import { labelNamesOf } from '../../../src/verdict/alerts/series.ts';
 import type { Evaluator } from '../../../src/verdict/evaluator.ts';
 
 /*
@@ -27,52 +29,58 @@ interface Entry {
 
 const withoutTime = (reason: string): string => reason.replace(/ until .*/, '') || 'no reason';
 
-function describeSeries({ family, labels }: Sample): Entry | undefined {
-  const { alert, end_reason = '', explained_by, until, ...rest } = labels;
-  const { away: _away, since: _since, sources: _sources, ...identity } = rest;
-  const [topic, state] =
-    {
-      rackwatch_alert: ['alert', explained_by ? `explained by ${explained_by}` : 'exposed'],
-      rackwatch_alert_ended_info: ['alert', `ended, ${withoutTime(end_reason)}`],
-      rackwatch_alert_explained_info: ['rule', 'explained'],
-      rackwatch_alert_accepted_info: ['acceptance', 'silenced'],
-      rackwatch_alert_last_seen_timestamp_seconds: ['period', until ? 'ended' : 'open'],
-    }[family] ?? [];
-  if (!topic || !state) return undefined;
-  const id = JSON.stringify(
-    Object.entries(identity)
-      .filter(([, value]) => value !== '')
-      .toSorted(),
+const labelsIn = (samples: readonly Sample[], name: string) =>
+  samples.filter(({ family }) => family === name).map(({ labels }) => labels);
+
+export const isStarting = (samples: readonly Sample[]): boolean =>
+  labelsIn(samples, 'rackwatch_alerts_timestamp_seconds').length === 0;
+
+/** The labels of each firing alert, together with its texts. */
+export function listFiring(samples: readonly Sample[]): readonly Labels[] {
+  const texts = new Map(
+    labelsIn(samples, 'rackwatch_alert_text_local_seconds').map((text) => [text['alert_id'], text]),
   );
-  return { topic: `${topic} ${alert}`, id, name: labels['name'] || labels['member'] || '', state };
+  const firing = labelsIn(samples, 'rackwatch_alert_firing_timestamp_seconds');
+  return firing.map((labels) => ({ ...labels, ...texts.get(labels['alert_id']) }));
 }
 
-function describeSample(sample: Sample): Entry | undefined {
-  const { family, labels, value } = sample;
-  if (family === 'rackwatch_replica_rank')
-    return { topic: 'rackwatch', id: '', name: '', state: value === 0 ? 'starting' : 'ready' };
-  if (family !== 'rackwatch_outage_info') return describeSeries(sample);
-  const { end_reason = '', outage, title, until, urgency } = labels;
+function describeAlert(alert: string, labels: Labels, state: string): Entry {
+  const id = labelNamesOf(faultsByName.get(alert) ?? expect.unreachable()).map((name) => labels[name]);
+  return { topic: `alert ${alert}`, id: id.join(), name: labels['name'] || labels['member'] || '', state };
+}
+
+function describeOutage({ end_reason = '', outage, title, until, urgency }: Labels): Entry {
   const phase = until ? `ended, ${withoutTime(end_reason)}` : urgency;
   return { topic: `outage ${outage}`, id: '', name: '', state: `${phase}: ${title}` };
 }
 
+const describeScrape = (samples: readonly Sample[]): readonly Entry[] => [
+  { topic: 'rackwatch', id: '', name: '', state: isStarting(samples) ? 'starting' : 'ready' },
+  ...labelsIn(samples, 'rackwatch_alert').map(({ alert = '', explained_by, phase = '', ...labels }) =>
+    describeAlert(alert, labels, explained_by && phase === 'pending' ? `explained by ${explained_by}` : phase),
+  ),
+  ...listFiring(samples)
+    .filter(({ last_seen, outage }) => last_seen && !outage)
+    .map(({ alertname = '', end_reason = '', ...labels }) =>
+      describeAlert(alertname, labels, `ended, ${withoutTime(end_reason)}`),
+    ),
+  ...labelsIn(samples, 'rackwatch_outage_info').map(describeOutage),
+];
+
 export const parseSamples = (page: string): readonly Sample[] =>
-  [...page.matchAll(/^(rackwatch_(?:alert|outage|replica)\w*)\{(.*)\} (\S+)$/gm)].map(
-    ([, family = '', text = '', value]) => ({
-      family,
-      labels: Object.fromEntries(
-        [...text.matchAll(/(\w+)="((?:[^"\\]|\\.)*)"/g)].map(([, name, label]) => [name, label]),
-      ),
-      value: Number(value),
-    }),
-  );
+  [...page.matchAll(/^(rackwatch_(?:alert|outage)\w*)\{(.*)\} (\S+)$/gm)].map(([, family = '', text = '', value]) => ({
+    family,
+    labels: Object.fromEntries(
+      [...text.matchAll(/(\w+)="((?:[^"\\]|\\.)*)"/g)].map(([, name, label]) => [name, label]),
+    ),
+    value: Number(value),
+  }));
 
 /** What a scrape would get now. */
 export function scrapeAlerts(evaluator: Evaluator): readonly Sample[] {
   const samples: Sample[] = [];
   const emit: Emit = ({ name }, labels, value) => void samples.push({ family: name, labels: { ...labels }, value });
-  emitAlerts(emit, evaluator.reportAlerts(['lxd']) ?? expect.unreachable());
+  emitAlerts(emit, evaluator.reportAlerts(['lxd']) ?? expect.unreachable(), { links: {}, startedAtMs: 0 });
   return samples;
 }
 
@@ -82,9 +90,7 @@ export class Trace {
 
   /** Adds one line for each topic and new state. Several series are only counted. */
   add(second: number, samples: readonly Sample[]): void {
-    const entries = new Map(
-      samples.flatMap((sample) => describeSample(sample) ?? []).map((entry) => [entry.topic + entry.id, entry]),
-    );
+    const entries = new Map(describeScrape(samples).map((entry) => [entry.topic + entry.id, entry]));
     const changed = [...entries].filter(([key, { state }]) => this.#entries.get(key)?.state !== state);
     const gone = [...this.#entries].filter(([key]) => !entries.has(key));
     const changes = [...changed.map(([, entry]) => entry), ...gone.map(([, entry]) => ({ ...entry, state: 'gone' }))];

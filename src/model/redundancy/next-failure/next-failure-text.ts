@@ -17,12 +17,14 @@ export function describeMemberLoss({
   resource,
   servers_needed: needed,
 }: MemberLoss): string {
-  const impact = lossTexts[resource] ?? `${resource} does not survive`;
   const suffix = name === null ? '' : ` (${name})`;
   if (needed !== undefined && needed > 1)
     return `without ${member}: a copy stays missing${suffix}, because ${needed} copies need ${needed} servers`;
-  return `without ${member}: ${impact}${suffix}${describeMargin(margin_bytes, margin_ratio)}`;
+  return `without ${member}: ${describeLossEffect(resource, name)}${describeMargin(margin_bytes, margin_ratio)}`;
 }
+
+export const describeLossEffect = (resource: string, name: string | null): string =>
+  `${lossTexts[resource] ?? `${resource} does not survive`}${name === null ? '' : ` (${name})`}`;
 
 /** The effect of the loss, by resource. Other resources get a generic text. */
 const lossTexts: Readonly<Record<string, string>> = {

@@ -94,17 +94,17 @@ const listServerNames = ({ facts, targets }: CheckInput): readonly string[] => [
 export const hidesOtherFaults = ({ isOutOfService, state }: Finding): boolean =>
   isOutOfService === true || state === 'unknown';
 
-/** These rule files have alerts about several sources. Each other file has the name of its source. */
-const sharedFiles: readonly string[] = ['hosts', 'insights', 'lxd', 'rackwatch'];
+/** These groups of alerts have alerts about several sources. Each other group has the name of its source. */
+const sharedGroups: readonly string[] = ['hosts', 'insights', 'lxd', 'rackwatch'];
 
 /** The first key of such a thing names its router, switch or BMC. */
 const kindsOfDevices = new Set([...kindsOfRouter, ...kindsOfSwitch, 'sensor', 'sensors', 'part']);
 
 function isRead(check: string, { keys: [owner], kind }: Thing, { facts, targets }: CheckInput): boolean {
-  const file = faultsByName.get(check)?.alert.file ?? 'rackwatch';
-  if (file === 'rackwatch') return true;
-  const answering = targets.filter(({ source, up }) => up && (source === file || sharedFiles.includes(file)));
-  if (sharedFiles.includes(file) || !kindsOfDevices.has(kind)) return answering.length > 0;
-  if (file === 'bmc') return facts.of(bmcFacts).some((bmc) => bmc.up && (bmc.facts.member || bmc.target) === owner);
+  const group = faultsByName.get(check)?.alert.group ?? 'rackwatch';
+  if (group === 'rackwatch') return true;
+  const answering = targets.filter(({ source, up }) => up && (source === group || sharedGroups.includes(group)));
+  if (sharedGroups.includes(group) || !kindsOfDevices.has(kind)) return answering.length > 0;
+  if (group === 'bmc') return facts.of(bmcFacts).some((bmc) => bmc.up && (bmc.facts.member || bmc.target) === owner);
   return answering.some(({ target }) => target === owner);
 }

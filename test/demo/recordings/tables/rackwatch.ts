@@ -10,7 +10,7 @@ export const rackwatchFaults: FaultTable = {
     HostDiskReadOnly: 'test/labs/hosts/node-exporter.test.ts causes it with the real node_exporter',
     ServedCertificateInvalid: 'rests on the date in a certificate',
     RackwatchDown: aboutMonitoring,
-    RackwatchTooOld: aboutMonitoring,
+    RackwatchRulesOutdated: aboutMonitoring,
     AlertmanagerNotificationsFailing: aboutMonitoring,
     AllSourcesSilent: noAnswer,
     ClusterCertificateChanged: 'TLS fails before any answer; test/system/cli/second-day.test.ts uses a real LXD',

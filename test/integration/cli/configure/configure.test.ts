@@ -56,8 +56,8 @@ test.each([
 test('links lead to rackwatch, and to Grafana only if its address is known', async () => {
   const { change, file, read } = createFolder({ notify });
   await configure(file);
-  expect(read('alerts/rules/ceph.yml')).toContain('runbook_url: http://10.0.0.5:9947/runbooks/CephOsdDown.md\n');
-  expect(read('alerts/rules/ceph.yml')).not.toContain('/d/rackwatch');
+  expect(read('alerts/rules/rackwatch.yml')).toContain('runbook_url: http://10.0.0.5:9947/runbooks/RackwatchDown.md\n');
+  expect(read('alerts/rules/rackwatch.yml')).not.toContain('/d/rackwatch');
   expect(read('dashboards/overview.json')).toContain('"query": "http://10.0.0.5:9947"');
   expect(read('dashboards/overview.json')).toContain('"url": "http://10.0.0.5:9947/"');
   change({
@@ -65,22 +65,20 @@ test('links lead to rackwatch, and to Grafana only if its address is known', asy
     links: { rackwatch: `https://me:${SECRET}@mon.example.org/{{x}}/`, grafana: 'https://g.example.org' },
   });
   await configure(file);
-  expect(read('alerts/rules/ceph.yml')).toContain('runbook_url: https://mon.example.org/%7B%7Bx%7D%7D/runbooks/');
-  expect(read('alerts/rules/ceph.yml')).toContain('https://g.example.org/d/rackwatch');
+  expect(read('alerts/rules/rackwatch.yml')).toContain('runbook_url: https://mon.example.org/%7B%7Bx%7D%7D/runbooks/');
+  expect(read('alerts/rules/rackwatch.yml')).toContain('https://g.example.org/d/rackwatch');
 });
 
-test('Prometheus gets the listen address, the name of the cluster and the limits', async () => {
+test('Prometheus gets the listen address and the name of the cluster', async () => {
   const { file, read } = createFolder({
     listen: '[::]:9000',
     links: { cluster: 'no' },
-    limits: { CephOsdSlow: 0.6543 },
   });
   await configure(file);
   const { global, scrape_configs: jobs } = parse(read('alerts/prometheus.yml'), { version: '1.1' });
   expect([global.external_labels.cluster, jobs[0].static_configs[0].targets]).toEqual(['no', ['127.0.0.1:9000']]);
   expect(jobs[0].relabel_configs).toEqual([{ target_label: 'cluster', replacement: 'no' }]);
   expect(read('alerts/prometheus.yml')).not.toContain('9947');
-  expect(read('alerts/rules/ceph.yml')).toContain('0.6543');
 });
 
 test.each([
@@ -229,14 +227,14 @@ test('mail without a login warns of the global one of an existing Alertmanager',
   );
 });
 
-test('the label of our alerts appears with --for existing, and then stays', async () => {
+test('the rules are limited to the cluster with --for existing, and stay so', async () => {
   const { file, read } = createFolder({ notify });
-  const labelled = [];
+  const limited = [];
   for (const setup of ['compose', 'existing', 'compose']) {
     await configure(file, '--for', setup);
-    labelled.push(read('alerts/rules/ceph.yml').includes('ruleset: rackwatch'));
+    limited.push(read('alerts/rules/rackwatch.yml').includes('up{cluster=~'));
   }
-  expect(labelled).toEqual([false, true, true]);
+  expect(limited).toEqual([false, true, true]);
 });
 
 test('a login in the address of a receiver is used, and is in no file that all users can read', async () => {
@@ -301,7 +299,7 @@ describe('the packages of Debian', () => {
       notes.some((note) => note.includes('secrets from files')),
     ]).toEqual([isInline, isInline]);
     expect(statSync(file).mode & 0o777).toBe(isInline ? 0o640 : 0o644);
-    expect(readFileSync(join(root, 'etc/default/prometheus'), 'utf8')).toMatch(/^ARGS=".*for-grace-period=1m.*"$/m);
+    expect(readFileSync(join(root, 'etc/default/prometheus'), 'utf8')).toMatch(/^ARGS=".*--web.listen-address.*"$/m);
   });
 
   test.each([

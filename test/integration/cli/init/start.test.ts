@@ -66,11 +66,11 @@ test('the files of an earlier run are its own, until one is edited', async () =>
   await initOn(host, options);
   expect((await initOn(host, options)).output).not.toContain('Updated in');
   expect(host.changes).toEqual([...ALL_RESTARTS, ...ALL_RESTARTS]);
-  host.write('etc/prometheus/rules/lxd.yml', '# mine');
+  host.write('etc/prometheus/rules/faults.yml', '# mine');
   const { hasWritten, output } = await initOn(host, { start: true });
   expect([hasWritten, output]).toEqual([
     false,
-    expect.stringMatching(/edited \S+lxd\.yml\.\nNext: .*configure --config/),
+    expect.stringMatching(/edited \S+faults\.yml\.\nNext: .*configure --config/),
   ]);
 });
 

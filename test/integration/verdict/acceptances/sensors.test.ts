@@ -39,11 +39,7 @@ test.each(['abydos', 'orilla'])('a hot CPU is reported behind an accepted fan of
   await read({ [`${member}/FAN3`]: 400, [`${member}/CPU1 Temp`]: 95 }, [`^accepted: ${fan}`, cpu]);
   expect(app.verdict().state).toBe('degraded');
   const metrics = Buffer.concat(await app.scrape(app.deadline())).toString();
-  const sensorsOf = (series: RegExp) =>
-    (metrics.match(series) ?? []).map((line) => line.match(/\b(member|sensor|number)="[^"]*"/g)?.toSorted());
-  const criticalFans = sensorsOf(/^bmc_sensor_state\{.*"FAN3".*state="critical"\} 1$/gm);
-  expect(criticalFans).toHaveLength(1);
-  expect(sensorsOf(/^rackwatch_alert_accepted_info\{.*"BmcSensorCritical".*$/gm)).toEqual(criticalFans);
+  expect(metrics.match(/(?<=^rackwatch_alert\{alert="BmcSensorCritical".*sensor=")[^"]*/gm)).toEqual(['CPU1 Temp']);
   const marked = allItems(pictureOf(app.facts(), app.verdict(), {})).filter(({ state }) => state !== 'ok');
   expect(marked.map(({ name, state }) => [name, state === 'accepted'])).toEqual([
     [`fan FAN3 of ${member}`, true],

@@ -16,7 +16,12 @@ afterEach(() => void vi.restoreAllMocks());
 
 /** rackwatch has reported the fault of the scenario, and has stopped. */
 async function stopDuring(scenario: string) {
-  const demo = await watchDemo({ only: ['lxd', 'node'], minAge: '20s', writesStateFile: true });
+  const demo = await watchDemo({
+    only: ['lxd', 'node'],
+    limits: { 'HostDiskReadOnly.for': '1m' },
+    minAge: '20s',
+    writesStateFile: true,
+  });
   onTestFinished(() => demo.close());
   const stateFile = demo.app.config.expectations.state_file;
   const metrics: string[] = [];

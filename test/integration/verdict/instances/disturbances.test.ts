@@ -38,7 +38,7 @@ test('an alert whose fault was repaired during a long absence is not exposed aga
 test('a host that boots in the past does not move an old stop into the future', async () => {
   const home = new HomeServer();
   home.stop('job');
-  expect(home.pass(10)).toEqual(['InstanceStopUnexplained p/job']);
+  expect(home.pass(10)).toEqual(['InstanceStopUnexplained job']);
   home.pass(2 * 1440);
   await home.restartRackwatch(-90 * 1440);
   home.pass(0.5);
@@ -53,7 +53,7 @@ test.each([-25, -2, 2, 25])('an unexplained stop notifies on time if the clock s
   home.pass(0.5);
   home.stepClock(60 * hours);
   expect(home.pass(3)).toEqual([]);
-  expect(home.pass(3)).toEqual(['InstanceStopUnexplained p/job']);
+  expect(home.pass(3)).toEqual(['InstanceStopUnexplained job']);
 });
 
 test('the outage of a repaired server does not close as accepted because of one of its instances', async () => {

@@ -3,7 +3,7 @@ import { defaultLimits } from '../../../../src/checks/framework/limits.ts';
 import { findingsOf } from '../../../../src/verdict/incidents/verdict.ts';
 import { HomeServer } from '../../../verdict/instances/home-server.ts';
 
-const WARNING = 'InstanceStopUnexplained p/web';
+const WARNING = 'InstanceStopUnexplained web';
 
 test('a stop during a restart of rackwatch is one warning, which time does not end', async () => {
   const home = new HomeServer();
@@ -29,9 +29,9 @@ test.each<[string, string, (home: HomeServer) => void]>([
 ])('the warning ends when the instance %s', (_, reason, act) => {
   const home = new HomeServer();
   home.stop('job');
-  expect(home.pass(6)).toEqual(['InstanceStopUnexplained p/job']);
+  expect(home.pass(6)).toEqual(['InstanceStopUnexplained job']);
   act(home);
-  expect(home.pass(1)).toEqual([`${reason}: InstanceStopUnexplained p/job`]);
+  expect(home.pass(1)).toEqual([`${reason}: InstanceStopUnexplained job`]);
 });
 
 test('a short backup stays quiet', () => {

@@ -5,7 +5,8 @@ import { fileURLToPath } from 'node:url';
 import { parse } from 'yaml';
 import { describeMessage, messagesOf, sentTo } from '../../../alerts/messages/play.ts';
 import { evaluate } from '../../../alerts/messages/prometheus.ts';
-import { type Recording, STEP_SECONDS } from '../../../alerts/messages/recording.ts';
+import { STEP_SECONDS } from '../../../alerts/messages/promtool.ts';
+import type { Recording } from '../../../alerts/messages/recording.ts';
 import { until } from '../lab.ts';
 import { inNamespace, startRackwatch } from '../rackwatch.ts';
 
@@ -36,7 +37,6 @@ export function install(flags: readonly string[], folder: string, { answers = []
 
 /** Scrapes in simulated time. */
 export function record(urlOf: () => string) {
-  const startMs = Date.now();
   const scrapes: { step: number; text: string }[] = [];
   let steps = 0;
   let mailCount = 0;
@@ -58,7 +58,7 @@ export function record(urlOf: () => string) {
     },
     /** What the shipped rules and routes would have mailed since the last call. */
     mails() {
-      const recording = { scrapes, startMs, steps } as unknown as Recording;
+      const recording = { scrapes, steps } as unknown as Recording;
       const mails = sentTo('mail', messagesOf(evaluate([recording]))).slice(mailCount);
       mailCount += mails.length;
       return mails.map((mail) => describeMessage(mail).replace(/target\.\w+\.cluster/, 'server'));

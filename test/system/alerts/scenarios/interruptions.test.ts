@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { rulesDigest } from '../../../../src/rules/faults.ts';
 import { type Messengers, startMessengers } from '../../../alerts/messengers.ts';
-import { readShipped, secondsOf } from '../../../alerts/shipped.ts';
 import { describeLab, until } from '../../../support/labs/lab.ts';
 import { runFirst } from '../../../support/labs/priority.ts';
 import { slowdown } from '../../../support/labs/slowdown.ts';
@@ -13,30 +13,25 @@ import { waitForSummary } from './summary.ts';
 /** Factor by which all intervals are shortened. */
 const SPEED = 10 / slowdown;
 
-/** Longer than the five minutes in which rules use the last values, plus five minutes of `keep_firing_for`. */
+/** Twice as long as Prometheus looks back for a sample. */
 const OUTAGE_MINUTES = 11;
 
-const METRICS = `rackwatch_build_info 1
+const metricsAt = (seconds: number) => `rackwatch_build_info 1
+rackwatch_rules_info{digest="${rulesDigest}"} 1
 rackwatch_target_up{source="bmc",target="abydos"} 1
-bmc_up{member="abydos"} 1
-bmc_psu_failed{member="abydos",psu="PS2",id="10.2"} 1
-rackwatch_replica_rank{sources="bmc"} 2
-rackwatch_alert{alert="BmcPsuFailed",rule_file="bmc",sources="bmc",member="abydos",psu="PS2",id="10.2"} 1
+rackwatch_alerts_rank{sources="bmc"} 2
+rackwatch_alerts_timestamp_seconds{sources="bmc"} ${seconds}
+rackwatch_alert_firing_timestamp_seconds{alertname="BmcPsuFailed",alert_id="1",member="abydos",psu="PS2"} ${seconds}
+rackwatch_alert_text_local_seconds{alert_id="1",summary="Power supply PS2 of abydos has failed"} ${seconds}
 `;
 
-/** The grace period of docker-compose.yml, shortened like `for`. */
-function gracePeriodFlag(): string {
-  const [, flag, period = ''] =
-    /(--rules\.alert\.for-grace-period)=(\w+)/.exec(readShipped('../docker-compose.yml')) ?? [];
-  return `${flag}=${(secondsOf(period) * 1000) / SPEED}ms`;
-}
-
-/** One power supply stays failed, while Prometheus restarts and while rackwatch is down. */
+/** One power supply stays failed while rackwatch is down for a long time. */
 describeLab('alertmanager', () => {
   let isDown = false;
   const rackwatch = createServer(({ url }, response) => {
     if (isDown) response.writeHead(503).end();
-    else if (url === '/metrics') response.writeHead(200, { 'content-type': 'text/plain' }).end(METRICS);
+    else if (url === '/metrics')
+      response.writeHead(200, { 'content-type': 'text/plain' }).end(metricsAt(Math.floor(Date.now() / 1000)));
     else response.writeHead(200, { 'content-type': 'application/json' }).end('[]');
   });
   let stack: Messengers;
@@ -54,7 +49,7 @@ describeLab('alertmanager', () => {
     await once(rackwatch.listen(0, '127.0.0.1'), 'listening');
     const { port } = rackwatch.address() as AddressInfo;
     const options = { port, targets: 1, speed: SPEED, silent: 'alertname="RackwatchDown"' };
-    const prometheusFlags = [gracePeriodFlag(), `--rules.alert.resend-delay=${60_000 / SPEED}ms`];
+    const prometheusFlags = [`--rules.alert.resend-delay=${60_000 / SPEED}ms`];
     stack = await startMessengers({ ...options, lab: 'alertmanager', prometheusFlags });
     aboutSupply = expect.stringContaining(await waitForSummary(stack.prometheus, 'BmcPsuFailed'));
     await until(() => subjects().length > 0, { what: 'the mail about the power supply' });
@@ -64,19 +59,6 @@ describeLab('alertmanager', () => {
     await stack?.close();
     rackwatch.close();
     rackwatch.closeAllConnections();
-  });
-
-  test('an alert keeps its start time when Prometheus restarts', async () => {
-    const findStart = async () => {
-      const [alert] = await stack.prometheus.alerts({ alertname: 'BmcPsuFailed' });
-      // Prometheus stores the start in whole seconds.
-      return alert?.state === 'firing' && Math.floor(Date.parse(alert.activeAt) / 1000);
-    };
-    const before = await until(findStart, { what: 'the alert fires' });
-    await stack.prometheus.restart();
-    expect(await until(findStart, { what: 'the alert fires after the restart' })).toBe(before);
-    await waitForPings(2);
-    expect(subjects()).toEqual([aboutSupply]);
   });
 
   test(

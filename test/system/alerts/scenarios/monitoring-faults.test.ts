@@ -21,7 +21,7 @@ const scenes: readonly (readonly MonitoringFault[])[] = [
     'mesh-split',
     'way-out-dead',
   ],
-  ['scrapes-fail', 'host-suffers', 'prometheus-misconfigured', 'alertmanager-stops'],
+  ['scrapes-fail', 'other-release', 'prometheus-misconfigured', 'alertmanager-stops'],
   ['replica-stops'],
   ['rackwatch-stops'],
 ];
@@ -64,7 +64,7 @@ describeLab('alertmanager', () => {
     'rule-fails': () => stack.loadFailingRule(),
     'mesh-split': () => stack.scrapeTwoAlertmanagers(),
     'prometheus-misconfigured': () => stack.breakPrometheusConfiguration(),
-    'host-suffers': () => stack.startHostFaults(),
+    'other-release': () => stack.addOtherRelease(),
     'alertmanager-stops': () => stack.stopAlertmanager(),
     'way-out-dead': () => stack.closeReceivers(),
   };

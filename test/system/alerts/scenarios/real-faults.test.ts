@@ -1,8 +1,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { type Messengers, startMessengers, untilOutagesAreReported } from '../../../alerts/messengers.ts';
+import { defaultLimits } from '../../../../src/checks/framework/limits.ts';
+import { type Messengers, startMessengers } from '../../../alerts/messengers.ts';
 import { type Fault, firstFaults, MOVING_NETWORK, repairSupplies, secondFaults } from '../../../alerts/real-faults.ts';
 import { PAGER_KEY } from '../../../alerts/receivers.ts';
-import { alerts, secondsOf } from '../../../alerts/shipped.ts';
+import { shortenDelays } from '../../../alerts/short-delays.ts';
 import type { Mail, Page } from '../../../support/labs/inbox.ts';
 import { describeLab, until } from '../../../support/labs/lab.ts';
 import type { Page as RackPage } from '../../../support/labs/page.ts';
@@ -29,7 +30,7 @@ describeLab(['lxd', 'ceph', 'ovn', 'frr', 'bmc', 'alertmanager'], () => {
   beforeAll(async () => {
     await startRack();
     await repairSupplies();
-    rackwatch = await startRackwatch(rackConfig());
+    rackwatch = await startRackwatch({ ...rackConfig(), limits: shortenDelays(SPEED) });
     const page = await rackwatch.scrapeUntil(
       'every source answers, and the gateway is where it should be',
       (answer) => {
@@ -51,7 +52,6 @@ describeLab(['lxd', 'ceph', 'ovn', 'frr', 'bmc', 'alertmanager'], () => {
       scrapeMs: SCRAPE_MS,
     });
     await silenceInitialFaults(messengers);
-    await untilOutagesAreReported(messengers);
   }, 420_000);
 
   afterAll(async () => {
@@ -74,14 +74,11 @@ describeLab(['lxd', 'ceph', 'ovn', 'frr', 'bmc', 'alertmanager'], () => {
 
   async function noteSummaries(fault: Fault): Promise<void> {
     if (fault.closingTitle) summaries.set(fault.closingTitle, fault);
-    for (const { annotations } of await messengers.prometheus.alerts({ alertname: fault.alert, ...fault.labels })) {
-      const { summary = '' } = annotations;
-      for (const value of Object.values(fault.labels)) expect(summary).toContain(value);
-      const { outage } = fault;
-      const outages = await messengers.prometheus.alerts({ alertname: 'Outage' });
-      const sent = outage ? outages.filter(({ labels }) => labels['outage']?.startsWith(outage)) : [{ annotations }];
-      for (const one of sent) summaries.set(one.annotations['summary'] ?? summary, fault);
-    }
+    const { alert, labels, outage } = fault;
+    const sent = await messengers.prometheus.alerts(outage ? { alertname: 'Outage' } : { alertname: alert, ...labels });
+    for (const one of sent)
+      if (!outage || one.labels['outage']?.startsWith(outage))
+        summaries.set(one.annotations['summary'] ?? alert, fault);
   }
 
   const expectMessages = async (faults: readonly Fault[], state: 'firing' | 'resolved') => {
@@ -159,8 +156,7 @@ describeLab(['lxd', 'ceph', 'ovn', 'frr', 'bmc', 'alertmanager'], () => {
 
   /** Time until the notification, and the part of it that consists of shortened waits. */
   const timesOf = (fault: Fault): string => {
-    const { for: wait = '0s' } = alerts.find(({ alert }) => alert === fault.alert && !fault.outage) ?? {};
-    const waits = secondsOf(wait) + GROUP_WAIT[fault.receiver];
+    const waits = (fault.outage ? 0 : defaultLimits.delayMsOf(fault.alert) / 1000) + GROUP_WAIT[fault.receiver];
     const seconds = ((messagesAbout(fault, 'firing')[0]?.at ?? Number.NaN) - (causedAt.get(fault) ?? 0)) / 1000;
     const shipped = seconds - waits / SPEED + waits;
     return `${fault.name}: ${fault.alert} by ${fault.receiver} after ${seconds.toFixed(1)} s; as shipped about ${shipped.toFixed(0)} s`;
@@ -173,10 +169,12 @@ const gatewayOf = (page: RackPage, network: string): string | undefined =>
 
 /** The labs have known faults from the start, which an operator would silence. */
 async function silenceInitialFaults({ alertmanager, prometheus }: Messengers): Promise<void> {
-  const initialAlerts = await prometheus.query('ALERTS{severity=~"critical|warning", component!="rackwatch"}');
+  const initialAlerts = await prometheus.query('max without (instance, job, phase, explained_by) (rackwatch_alert)');
   for (const { metric } of initialAlerts) {
-    const { __name__: _family, alertstate: _state, ...labels } = metric;
-    const matchers = Object.entries(labels).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
+    const { alert: alertname, ...labels } = metric;
+    const matchers = Object.entries({ alertname, ...labels }).map(
+      ([name, value]) => `${name}=${JSON.stringify(value)}`,
+    );
     process.stdout.write(`known from the start: ${matchers.join(' ')}\n`);
     const add = ['silence', 'add', ...matchers, '--author=test', '--comment=known', '--duration=1h'];
     await alertmanager.amtool(...add);

@@ -4,7 +4,6 @@ import type { Prometheus } from '../../../support/labs/prometheus.ts';
 
 /**
  * Waits until an alert fires, and returns its summary. Messages have no labels, so tests recognise them by this text.
- * test/labs/alerts checks its wording.
  */
 export function waitForSummary(prometheus: Prometheus, alertname: string, labels: LabelSet = {}): Promise<string> {
   const read = async () =>

@@ -14,6 +14,7 @@ import { insights } from '../../../../src/insights/index.ts';
 import { sources } from '../../../../src/sources/index.ts';
 import { createLogger } from '../../../../src/telemetry/logger.ts';
 import { startScrapeRelay } from '../../../alerts/scrape-relay.ts';
+import { shortenDelays } from '../../../alerts/short-delays.ts';
 import { slowdown } from '../../../support/labs/slowdown.ts';
 
 const isRead = gauge('frr_repeater_there', { help: 'Whether the collector of this lab was read.', labels: [] });
@@ -85,7 +86,12 @@ export async function startWatchedRack(speed: number): Promise<WatchedRack> {
     ([name, source]) =>
       [name, { ...source, ...fastSettings, ...sourceSettings[name] } as Record<string, unknown>] as const,
   );
-  const config = { log: { level: 'fatal' }, sources: Object.fromEntries(settings), insights: rack.insights };
+  const config = {
+    log: { level: 'fatal' },
+    limits: shortenDelays(speed, 3000 * slowdown),
+    sources: Object.fromEntries(settings),
+    insights: rack.insights,
+  };
   writeFileSync(configFile, JSON.stringify(config));
   const allInsights = [...insights, extra];
   const app = new App({

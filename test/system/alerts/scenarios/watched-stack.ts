@@ -1,5 +1,7 @@
 import { rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { join } from 'node:path';
+import { listen } from '../../../../src/demo/server.ts';
 import { copyShipped, differences, type Replacements } from '../../../alerts/copies.ts';
 import { limitDurations } from '../../../alerts/limited-durations.ts';
 import { openReceivers } from '../../../alerts/receivers.ts';
@@ -8,7 +10,6 @@ import { freePort } from '../../../support/free-port.ts';
 import { startAlertmanager } from '../../../support/labs/alertmanager.ts';
 import { runFirst } from '../../../support/labs/priority.ts';
 import { type Prometheus, startPrometheus } from '../../../support/labs/prometheus.ts';
-import { startHostExporter } from './host-exporter.ts';
 import { startWatchedRack, type WatchedRack } from './watched-rack.ts';
 
 /** Simulated rack, rackwatch, Prometheus and Alertmanager with short intervals. */
@@ -17,8 +18,8 @@ export interface WatchedStack {
   readonly prometheus: Prometheus;
   /** Lines of the shipped files that differ in more than addresses, secrets and durations. */
   readonly differences: readonly string[];
-  /** Makes the samples of node_exporter show faults. */
-  startHostFaults(): void;
+  /** Makes the targets of node_exporter answer like a rackwatch of release 0.9. */
+  addOtherRelease(): void;
   /** Adds an invalid rule to Prometheus. */
   loadFailingRule(): void;
   /** Adds a second address of the Alertmanager, so that the mesh seems incomplete. */
@@ -44,7 +45,10 @@ export async function startWatchedStack(speed: number): Promise<WatchedStack> {
   const receivers = await openReceivers();
   const rack = await startWatchedRack(speed);
   const [port, prometheusPort] = [await freePort(), await freePort()];
-  const hosts = await startHostExporter();
+  let pageOfHosts = '';
+  const hosts = await listen(
+    createServer((_, response) => response.writeHead(200, { 'content-type': 'text/plain' }).end(pageOfHosts)),
+  );
   const addresses = rack.ports.map((rackwatchPort) => `127.0.0.1:${rackwatchPort}`);
   const prometheusReplacements: Replacements = {
     '["127.0.0.1:9947"]': JSON.stringify(addresses),
@@ -83,7 +87,9 @@ export async function startWatchedStack(speed: number): Promise<WatchedStack> {
     closeReceivers,
     stopAlertmanager,
     differences: [...rules, ...copies.differences],
-    startHostFaults: hosts.startFaults,
+    addOtherRelease: () => {
+      pageOfHosts = 'rackwatch_build_info{cluster="old"} 1\n';
+    },
     loadFailingRule: () => {
       writeFileSync(join(copies.folder, 'rules/failing.yml'), failingRule);
       configure('rule_files:\n', 'rule_files:\n  - rules/failing.yml\n');
@@ -95,7 +101,7 @@ export async function startWatchedStack(speed: number): Promise<WatchedStack> {
       await prometheus.stop();
       await stopAlertmanager();
       await closeReceivers();
-      hosts.close();
+      await hosts.close();
       await rack.close();
       rmSync(copies.folder, { recursive: true, force: true });
     },

@@ -65,7 +65,6 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
   // `run` rejects unless the exit code is 0.
   await host.run(block('sh', /^sudo rackwatch rehearse Outage$/m), cwd);
   expect(inbox.mails.map(({ subject }) => subject)).toContainEqual(expect.stringContaining('Outage'));
-  await host.run('sudo rackwatch upgrade-check', cwd);
 
   const mail = await until(() => inbox.mails.find(({ text }) => text.includes('canary')), {
     what: 'a mail',

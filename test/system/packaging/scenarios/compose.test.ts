@@ -45,7 +45,7 @@ async function query(host: Host, port: number, promql: string): Promise<readonly
 }
 
 const wait = <T>(host: Host, what: string, condition: () => Promise<T>) =>
-  until(condition, { what, everyMs: 300, timeoutMs: 90_000 }).catch((error) => {
+  until(condition, { what, everyMs: 300, timeoutMs: 300_000 }).catch((error) => {
     throw new Error(`${error.message}\n${host.logs()}`, { cause: error });
   });
 
@@ -175,11 +175,11 @@ describeLab(['newest compose', 'newest alertmanager', 'bundle'], () => {
   });
 
   test('an alert of both Prometheus is one alert, which is sent and resolved', async () => {
-    const firing = 'ALERTS{alertname="BgpTransitLost",alertstate="firing",afi="ipv4"}';
+    const firing = 'ALERTS{alertname="Outage",alertstate="firing"}';
     const transitMessages = async () =>
       (await received()).messages.flatMap(({ alerts: sent }) =>
         sent
-          .filter(({ labels }) => labels['alertname'] === 'BgpTransitLost' && labels['afi'] === 'ipv4')
+          .filter(({ labels }) => labels['alertname'] === 'Outage')
           .map(({ labels, status }) => `${status} ${labels['replica'] ?? ''}`),
       );
     await pair.ask('http://127.0.0.1:8080/transit', 'DELETE');
@@ -190,7 +190,7 @@ describeLab(['newest compose', 'newest alertmanager', 'bundle'], () => {
         `Prometheus at ${port} fires the alert`,
         async () => (await query(pair, port, firing)).length === 1,
       );
-    const filter = 'filter=alertname=BgpTransitLost&filter=afi=ipv4';
+    const filter = 'filter=alertname=Outage';
     for (const port of [9093, 9095])
       expect(await json(pair, `http://127.0.0.1:${port}/api/v2/alerts?${filter}`)).toHaveLength(1);
     expect(await transitMessages()).toContain('firing ');

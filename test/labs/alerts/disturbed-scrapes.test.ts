@@ -1,4 +1,0 @@
-import { sample } from '../../support/labs/sample.ts';
-import { testDisturbedScrapes } from './disturbed-scrapes.ts';
-
-testDisturbedScrapes(sample);
