@@ -55,10 +55,10 @@ const definitions = {
   configure: {
     help: 'apply the configuration to rackwatch, Prometheus and Alertmanager',
     extraHelp:
-      'Run it after every configuration change and every upgrade. It updates the files that were generated from this configuration, then reloads the services or prints the command to run next. If you have edited a file, it keeps your version and writes the new one to NAME.new.',
+      'Run it after every configuration change and every upgrade. It updates the files that were generated from this configuration, copies your own rules from rules.d, then reloads the services whose files have changed, or prints the command to run next. If you have edited a file, it keeps your version and writes the new one to NAME.new.',
     failureCondition:
-      'the service cannot read a file, a file cannot be written, a file that you edited is missing a change, or a reload fails',
-    optionNames: ['config', 'for'],
+      'the service cannot read a file, a rule in rules.d is invalid, a file cannot be written, a file that you edited is missing a change, or a reload fails',
+    optionNames: ['config', 'for', 'dry-run', 'json'],
     needsConfig: true,
   },
   trust: {

@@ -38,12 +38,12 @@ function createPrivateFile(file: string, text: string, configFile: string): void
 }
 
 /** Returns the saved password, or saves a new one. */
-function preparePassword(file: string, configFile: string): string {
+function preparePassword(file: string, configFile: string, isDryRun = false): string {
   const saved = findPassword(file)?.reveal();
   if (saved) return saved;
   const password = randomBytes(PASSWORD_BYTES).toString('hex');
   try {
-    createPrivateFile(file, `${password}\n`, configFile);
+    if (!isDryRun) createPrivateFile(file, `${password}\n`, configFile);
   } catch (cause) {
     throw new Error(`cannot save a new password; if the folder is read-only, put a random one into ${file}`, { cause });
   }
@@ -84,20 +84,20 @@ export interface Passwords {
 }
 
 /** Saves the passwords that are missing. If rackwatch requires a password, makes it accept that of Prometheus. */
-export function preparePasswords({ file, web_config_file: webConfig }: Config): Passwords {
+export function preparePasswords({ file, web_config_file: webConfig }: Config, isDryRun = false): Passwords {
   if (file === undefined) throw new Error('the configuration has no file, beside which its passwords are saved');
   const people = new Map(webConfig === undefined ? [] : loadWebConfig(webConfig).users);
-  const metrics = preparePassword(metricsPasswordFileOf(file), file);
+  const metrics = preparePassword(metricsPasswordFileOf(file), file, isDryRun);
   const hash = people.get(METRICS_USER);
   if (webConfig !== undefined && people.size > 0 && !(hash && compareSync(metrics, hash))) {
-    setUser(webConfig, METRICS_USER, metrics, file);
-    print(`Updated: ${webConfig}, with the login of ${METRICS_USER}.`);
+    if (!isDryRun) setUser(webConfig, METRICS_USER, metrics, file);
+    print(`${isDryRun ? 'Would update' : 'Updated'}: ${webConfig}, with the login of ${METRICS_USER}.`);
   }
   people.delete(METRICS_USER);
   const ownFile = passwordFileOf(webConfig ?? file);
   // Grafana takes no hash, and a hand-written web configuration has nothing else.
   const personFile =
     people.size === 0 || existsSync(ownFile) ? ownFile : join(dirname(file), 'secrets/grafana.password');
-  const alerts = preparePassword(alertsPasswordFileOf(file), file);
-  return { metrics, alerts, person: preparePassword(personFile, file), personFile, people };
+  const alerts = preparePassword(alertsPasswordFileOf(file), file, isDryRun);
+  return { metrics, alerts, person: preparePassword(personFile, file, isDryRun), personFile, people };
 }

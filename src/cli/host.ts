@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import { SERVICE_FOLDER } from '../config/state-location.ts';
 import { fetchUrl } from '../protocols/http/fetch.ts';
 import { DEFAULT_CONFIG } from './default-config.ts';
+import { textStream } from './print.ts';
 
 /** The machine on which `init` and `configure` start services. */
 export interface Host {
@@ -56,7 +57,7 @@ export const systemHost: Host = {
   async runVisibly(program, ...args) {
     const proxies = Object.entries(process.env).filter(([name]) => /^(https?|no)_proxy$/.test(name));
     const variables = { ...env, ...Object.fromEntries(proxies), DEBIAN_FRONTEND: 'noninteractive' };
-    const child = spawn(program, args, { env: variables, stdio: ['ignore', 'inherit', 'inherit'] });
+    const child = spawn(program, args, { env: variables, stdio: ['ignore', textStream(), 'inherit'] });
     const [code, signal] = await once(child, 'close');
     if (code !== 0) throw new Error(`${program} has ended with ${signal ?? `the exit code ${code}`}`);
   },

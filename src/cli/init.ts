@@ -2,13 +2,14 @@ import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { type Config, parseListen } from '../config/schema.ts';
 import { SERVICE_FOLDER } from '../config/state-location.ts';
+import { checkOwnRules } from './configure/check-own-rules.ts';
 import { isConfiguredFrom } from './configure/debian.ts';
 import { configureFolder, hasForeignAlerts } from './configure/folder.ts';
 import { describeJob } from './configure/instructions.ts';
+import { describeOutcomes } from './configure/outcome-texts.ts';
 import { describeProxy, readProxy } from './configure/proxy.ts';
 import { describeReceivers, listReceivers } from './configure/receivers.ts';
 import { describeSite } from './configure/site.ts';
-import { describeOutcomes } from './configure/written-files.ts';
 import { configOfInit } from './default-config.ts';
 import { type Host, systemHost } from './host.ts';
 import { type Addition, listAdditions, listTestedAdditions, offerAdditions } from './init/additions.ts';
@@ -83,10 +84,15 @@ export async function setUp(options: CliOptions, prompt: Prompt, lookups: Lookup
     print(...describeOpenListeners(host), '', ...next, ...describeLogin(config, isPortNew));
   };
   return endWith(end, async () => {
-    const hasOwnAlerts = finishFolder(file, config);
-    if (options.listen && hasOwnAlerts && !isRequested && !isSetUp) print(...describeJob(file, config));
+    const receivers = listReceivers(config.notify);
+    print(...describeReceivers(receivers), ...describeProxy(receivers, readProxy(config.proxy)), '');
+    const writeFolder = async () => {
+      const isWritten = await finishFolder(file, config, host);
+      if (options.listen && isWritten && !isRequested) print(...describeJob(file, config));
+      return isWritten;
+    };
     const joinsSocketGroup = options['join-socket-group'] === true;
-    const setup = { file, config, endpoint, isRequested, joinsSocketGroup, isSetUp, hasOwnAlerts, onRunning };
+    const setup = { file, config, endpoint, isRequested, joinsSocketGroup, isSetUp, writeFolder, onRunning };
     return (await offerStart(setup, prompt, host)) ? 0 : 1;
   });
 }
@@ -227,7 +233,7 @@ function writeConfig(saved: ConfigFile, discovery: Discovery, settings: Settings
 }
 
 /** Writes the files of the other programs, unless the folder has some from elsewhere. @returns false in that case */
-function finishFolder(file: string, config: Config): boolean {
+async function finishFolder(file: string, config: Config, host: Host): Promise<boolean> {
   const folder = dirname(resolve(file));
   if (hasForeignAlerts(folder)) {
     print(
@@ -236,8 +242,7 @@ function finishFolder(file: string, config: Config): boolean {
     );
     return false;
   }
-  print(...describeOutcomes(configureFolder(file, config).outcomes, folder));
-  const receivers = listReceivers(config.notify);
-  print(...describeReceivers(receivers), ...describeProxy(receivers, readProxy(config.proxy)), '');
+  await checkOwnRules(file, host);
+  print(...describeOutcomes(configureFolder(file, config).outcomes, folder), '');
   return true;
 }

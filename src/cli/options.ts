@@ -54,9 +54,10 @@ export const options = {
     choices: ['compose', 'debian', 'existing'],
     help: 'only write the files for Docker Compose, the Debian packages (installed if missing), or your own programs',
   },
+  'dry-run': { help: 'show what would change, and change nothing' },
   yes: { help: 'take the default answer to each question; those that default to no have their own options' },
   start: {
-    help: "start rackwatch, install and start Debian's Prometheus and Alertmanager, and send a test notification",
+    help: "start rackwatch, install and start Debian's Prometheus and Alertmanager, and test new receivers",
   },
   name: { value: 'NAME', help: 'name of the missing object, such as an OSD or a BGP peer' },
   kind: { value: 'KIND', help: 'all missing objects of this kind, such as osd' },

@@ -1,5 +1,19 @@
+let redirected: NodeJS.WriteStream | undefined;
+
+/** The stream for the text that people read. */
+export const textStream = (): NodeJS.WriteStream => redirected ?? process.stdout;
+
 export function print(...lines: readonly string[]): void {
-  for (const line of lines) process.stdout.write(`${line}\n`);
+  for (const line of lines) textStream().write(`${line}\n`);
+}
+
+export async function withTextOn<T>(stream: NodeJS.WriteStream, work: () => Promise<T>): Promise<T> {
+  redirected = stream;
+  try {
+    return await work();
+  } finally {
+    redirected = undefined;
+  }
 }
 
 const signals = ['SIGINT', 'SIGTERM'] as const;

@@ -23,6 +23,8 @@ const reloadSchema = z.object({
   /** Finished reloads since the start. */
   count: z.number(),
   error: z.string().optional(),
+  /** When it began to read the configuration. */
+  loadedAtMs: z.number().optional(),
   /** Whether a key has changed that only a start reads. */
   needsRestart: z.boolean(),
 });

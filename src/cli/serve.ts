@@ -93,18 +93,18 @@ function endIfDiskHangs(): void {
 function reloadOnSighup(app: App): void {
   const { config: first, log } = app;
   let count = 0;
-  const report = (error?: string) => {
+  const report = (loadedAtMs: number, error?: string) => {
     const needsRestart = keysOfStart.some((key) => app.config[key] !== first[key]);
-    writeReloadResult({ release: version, count: count++, error, needsRestart }, log);
+    writeReloadResult({ release: version, count: count++, error, loadedAtMs, needsRestart }, log);
   };
-  report();
-  onSighup(
-    () =>
-      void app.reload().then(
-        () => report(),
-        (error) => report(describeError(error)),
-      ),
-  );
+  report(performance.timeOrigin);
+  onSighup(() => {
+    const nowMs = Date.now();
+    app.reload().then(
+      () => report(nowMs),
+      (error) => report(nowMs, describeError(error)),
+    );
+  });
 }
 
 export function createServerFor(app: App, address: string, config: Config): FastifyInstance {

@@ -34,4 +34,6 @@ export const lxdAccessSchema = (rightsHelp: string) =>
     .superRefine(checkAccess)
     .refine(hasCredentials, { message: 'an https endpoint needs certificate and key_file', path: ['endpoints'] })
     .optional()
-    .describe('Connection to the LXD or Incus server of the instances.');
+    .describe(
+      'Connection to the LXD or Incus server of the instances. By default, that of the source `lxd` or `incus`.',
+    );

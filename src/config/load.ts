@@ -6,6 +6,7 @@ import { describeError } from '../engine/errors.ts';
 import type { AnyInsight } from '../engine/insight.ts';
 import type { AnySource, SourceSettings } from '../engine/source.ts';
 import type { ConfiguredSource } from '../engine/target-pool.ts';
+import { withClusterConnection } from './cluster-connection.ts';
 import { tryReadText } from './configured-file.ts';
 import { resolvePaths } from './file-paths.ts';
 import { fingerprintOf } from './fingerprint.ts';
@@ -25,7 +26,7 @@ function readConfigFile(file: string, sources: readonly AnySource[], insights: r
   const yaml = readYaml(text, file);
   const schema = configSchema(sources, insights);
   const value = resolvePaths(expandShortForms(schema, yaml.value), dirname(file));
-  const valid = validate(schema, yaml, value);
+  const valid = validate(schema, yaml, withClusterConnection(value));
   const { state_file = defaultStateFile(file) } =
     (value as { expectations?: { state_file?: string } }).expectations ?? {};
   const config: Config = { ...valid, expectations: { ...valid.expectations, state_file }, file: resolve(file) };

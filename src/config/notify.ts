@@ -95,6 +95,13 @@ export const notifyEntry = z
       .describe(
         'Severities that this receiver gets. By default, critical and warning; mail also gets info. PagerDuty and Pushover only get warnings if no other receiver does.',
       ),
+    projects: z
+      .array(z.string().min(1))
+      .min(1)
+      .optional()
+      .describe(
+        'Only send the alerts about the instances and services of these projects, and the outages that began there. By default, a receiver gets everything.',
+      ),
     quiet_hours: quietHours.optional(),
     weekly_report: z
       .boolean()
@@ -108,6 +115,10 @@ export const notifyEntry = z
   .refine(({ heartbeat, severities }) => !(heartbeat && severities), {
     message: 'a heartbeat gets no alerts',
     path: ['severities'],
+  })
+  .refine(({ heartbeat, projects, weekly_report }) => !(projects && (heartbeat || weekly_report)), {
+    message: 'a heartbeat and the weekly report are about the whole cluster',
+    path: ['projects'],
   })
   .refine(({ heartbeat, quiet_hours }) => !(heartbeat && quiet_hours), {
     message: 'a heartbeat must not pause',

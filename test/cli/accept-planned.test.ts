@@ -32,6 +32,8 @@ test.each([
   ['q/db', 'instance.q.db'],
   ['a', 'server.a'],
   ['server.c', 'server.c'],
+  ['q', 'project.q'],
+  ['project.p', 'project.p'],
   ['--all', 'everything'],
 ])('announces, lists and ends work on %s', async (word, thing) => {
   const { accept, planned, stateFile } = install();
@@ -44,7 +46,7 @@ test.each([
 test.each([
   ['db --until 1h', 'instance.p.db instance.q.db'],
   ['c --until 1h', 'server.c instance.p.c'],
-  ['p/wbe --until 1h', 'no instance or server p/wbe'],
+  ['p/wbe --until 1h', 'no instance, project or server p/wbe'],
   ['web --until 7d1m', 'within a week'],
   ['web --until end', 'within a week'],
   ['web', '--planned needs'],

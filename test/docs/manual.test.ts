@@ -2,14 +2,14 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { listReceivers } from '../../src/cli/configure/receivers.ts';
+import { loadConfig } from '../../src/config/load.ts';
 import { receiverKinds } from '../../src/config/notify.ts';
-import { parseConfig } from '../../src/config/problems.ts';
-import { configSchema } from '../../src/config/schema.ts';
 import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
 import { root } from '../../tools/docs/generated-files.ts';
 import { readMenu } from '../../tools/docs/menu.ts';
 import { readExample } from '../../tools/docs/source-examples.ts';
+import { configFile } from '../cli/program.ts';
 import { block, firstCommands, listBlocks } from './recipes.ts';
 
 const read = (file: string): string => readFileSync(root + file, 'utf8');
@@ -38,17 +38,21 @@ test.each(sources.map(({ name }) => name))('the manual has an example of the sou
 
 const guides = ['silencing', 'deployment', 'notifications', 'probes'].map((name) => `docs/guides/${name}.md`);
 
-/** The YAML blocks of a page, except those for Prometheus and Alertmanager. */
+/** The YAML blocks of a page, except those for Prometheus, Alertmanager and Ansible. */
 const readExamples = (file: string) =>
   listBlocks(read(file), 'yaml')
     .map((text) => parse(text) as Record<string, unknown>)
-    .filter((example) => !('scrape_configs' in example || 'route' in example));
+    .filter((example) => !('scrape_configs' in example || 'route' in example || Array.isArray(example)));
 
 /** What `init` writes at least. An example is added to it. */
 const baseConfig = { ...parse(readExample('lxd')), expectations: { state_file: 'state.json' } };
 
-const toConfig = (example: object) =>
-  parseConfig(configSchema(sources, insights), stringify({ ...baseConfig, ...example }), 'example');
+const toConfig = (example: { readonly sources?: object }) =>
+  loadConfig(
+    configFile(stringify({ ...baseConfig, ...example, sources: { ...baseConfig.sources, ...example.sources } })),
+    sources,
+    insights,
+  );
 
 test.each(['README.md', ...guides])('the configuration examples of %s are valid', (file) => {
   const examples = readExamples(file);

@@ -10,6 +10,7 @@ import {
   type PlannedWork,
   parseEndOfWork,
   scopeOfInstance,
+  scopeOfProject,
   scopeOfServer,
   type WorkScope,
 } from '../../verdict/silences/planned-work/work.ts';
@@ -21,7 +22,7 @@ import { type Installation, readRecentFaults } from './recent-faults.ts';
 export function planWork(installation: Installation, options: CliOptions, words: readonly string[]): number {
   const { all = false, revoke = false, until } = options;
   if (words.length !== (all ? 0 : 1) || revoke === (until !== undefined))
-    throw new Error('--planned needs one instance, one server or --all, and either --until END or --revoke');
+    throw new Error('--planned needs one instance, project or server, or --all, and either --until END or --revoke');
   const [word] = words;
   const work = until === undefined ? findEnding(installation, word) : findNew(installation, word, until);
   for (const file of installation.stateFiles) appendPlannedWork(file, work);
@@ -63,22 +64,21 @@ function findNew(installation: Installation, word: string | undefined, until: st
           word,
         );
   if (scope) return { ...scope, untilMs };
-  const unknown = `no instance or server ${shellWord(word ?? '')} is known`;
+  const unknown = `no instance, project or server ${shellWord(word ?? '')} is known`;
   if (gap === undefined) throw new Error(`${unknown}; --all means everything`);
-  const [, server, project, name] = /^(?:server\.([^/]+)|([^/]+)\/([^/]+))$/.exec(word ?? '') ?? [];
-  const typed = project && name ? scopeOfInstance({ project, name }) : server && scopeOfServer(server);
-  if (!typed) throw new Error(`${unknown}, and ${gap}; name it as PROJECT/INSTANCE or server.NAME`);
+  const [, kind, key, project, name] = /^(?:(server|project)\.([^/]+)|([^/]+)\/([^/]+))$/.exec(word ?? '') ?? [];
+  const scopeOfKey = kind === 'server' ? scopeOfServer : scopeOfProject;
+  const typed = project && name ? scopeOfInstance({ project, name }) : key && scopeOfKey(key);
+  if (!typed) throw new Error(`${unknown}, and ${gap}; name it as PROJECT/INSTANCE, project.NAME or server.NAME`);
   process.stderr.write(`rackwatch: the name could not be verified: ${gap}\n`);
   return { ...typed, untilMs };
 }
 
-/** The name of an instance may lack its project. @throws if it fits several things */
+/** An instance or a server comes before a project of the same name. @throws if the word fits several things */
 function select<S extends WorkScope>(scopes: readonly S[], word: string): S | undefined {
   const shorten = (name: string) => (word.includes('/') ? name : name.replace(/.*\//, ''));
-  const matches = findByName(
-    scopes.map((scope) => ({ ...scope, name: shorten(scope.name), scope })),
-    word,
-  );
-  if (matches.length <= 1) return matches[0]?.scope;
+  const named = scopes.map((scope) => ({ ...scope, name: shorten(scope.name), scope }));
+  const matches = findByName(named, word);
+  if (matches.length <= 1) return matches[0]?.scope ?? findByName(scopes, scopeOfProject(word).name)[0];
   throw new Error(`${shellWord(word)} names several things: ${matches.map(({ thing }) => shellWord(thing)).join(' ')}`);
 }

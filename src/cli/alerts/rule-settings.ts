@@ -8,8 +8,10 @@ import { describeSite } from '../configure/site.ts';
 
 /** The links for the alerts about the monitoring itself, and whether the rules for `/probe` are needed. */
 export function ruleSettingsOf(config: Config, { grafanaUrl, url } = describeSite(config)): RuleSettings {
-  const bmc = config.sources['bmc'] as BmcConfig | undefined;
-  return { runbooks: url, dashboards: grafanaUrl, hasFleet: Object.keys(bmc?.fleet.modules ?? {}).length > 0 };
+  return { runbooks: url, dashboards: grafanaUrl, hasFleet: hasFleet(config.sources) };
 }
+
+export const hasFleet = (configured: Config['sources']): boolean =>
+  Object.keys((configured['bmc'] as BmcConfig | undefined)?.fleet.modules ?? {}).length > 0;
 
 export const readRuleSettings = (file: string): RuleSettings => ruleSettingsOf(loadConfig(file, sources, insights));

@@ -1,7 +1,7 @@
 import { ownLabel } from '../../rules/faults.ts';
 import { type AlertmanagerConfig, renderAlertmanager } from './alertmanager.ts';
 import type { Receiver } from './receivers.ts';
-import type { Route } from './routes.ts';
+import { escapePattern, type Route } from './routes.ts';
 import { toYamlFile } from './shipped.ts';
 import type { Site } from './site.ts';
 import type { GeneratedFile } from './written-files.ts';
@@ -13,9 +13,6 @@ export const ADDITIONS_FOLDER = '/etc/alertmanager/rackwatch';
 
 /** The label `cluster` of `rackwatch rehearse`. */
 export const REHEARSAL_CLUSTER = 'rehearsal';
-
-/** For a regular expression of Prometheus or Alertmanager. */
-export const escapePattern = (text: string): string => text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
 const ownMatcher = `ruleset="${ownLabel.ruleset}"`;
 const prefix = (name: string) => (name.startsWith('rackwatch-') ? name : `rackwatch-${name}`);

@@ -11,6 +11,7 @@ import { renderAlertmanager } from './alertmanager.ts';
 import { readChecksums } from './checksums.ts';
 import { shippedService } from './compose.ts';
 import { firstFlags } from './first-flags.ts';
+import { renderOwnRules } from './own-rules.ts';
 import { planDebianLogins } from './plan-logins.ts';
 import { renderPrometheus } from './prometheus.ts';
 import { listReceivers } from './receivers.ts';
@@ -39,21 +40,24 @@ const originSchema = z.object({ version: z.literal(1), config: z.string() });
 /** The file itself may be a link to its current version. */
 const identify = (configFile: string): string => join(realpathSync(dirname(configFile)), basename(configFile));
 
-/**
- * Writes the configuration of Debian's Prometheus and Alertmanager to /etc.
- * @param root `/`, except in tests
- * @param isReloadPending leaves out the changes of the logins that the running programs could not follow
- */
-export function configureDebian(config: Config, root: string, configFile?: string, isReloadPending = false) {
-  const passwords = preparePasswords(config);
-  const { destination, files, notes } = planDebian(config, root, prepareSite(config, configFile));
+export interface DebianOptions {
+  /** Leaves out the changes of the logins that the running programs could not follow. */
+  readonly isReloadPending?: boolean;
+  readonly isDryRun?: boolean;
+}
+
+/** Writes the configuration of Debian's Prometheus and Alertmanager to /etc. @param root `/`, except in tests */
+export function configureDebian(config: Config, root: string, configFile?: string, options: DebianOptions = {}) {
+  const { isDryRun = false, isReloadPending = false } = options;
+  const passwords = preparePasswords(config, isDryRun);
+  const { destination, files, notes } = planDebian(config, root, prepareSite(config, configFile, isDryRun));
   rejectForeignConfiguration(destination);
   const logins = planDebianLogins(config, passwords, { root, destination, units: packages }, isReloadPending);
   files.push(...logins.files.map(inPrometheusFolder));
   if (configFile)
     files.push({ path: ORIGIN_FILE, text: `${JSON.stringify({ version: 1, config: identify(configFile) })}\n` });
-  const outcomes = writeFiles(files, destination);
-  if (configFile) recordOutcomes(config, configFile, outcomes, true);
+  const outcomes = writeFiles(files, { ...destination, isDryRun });
+  if (configFile && !isDryRun) recordOutcomes(config, configFile, outcomes, true);
   const { isHalfDone, notes: loginNotes } = logins;
   return { folder: destination.folder, outcomes, notes: [...notes, ...loginNotes], loginNotes, isHalfDone };
 }
@@ -98,6 +102,7 @@ export function planDebian(config: Config, root: string, site = describeSite(con
       renderPrometheus('prometheus.yml', config, site, { rules, access }),
       ...access.files,
       ...rules,
+      ...renderOwnRules(config.file),
       ...alertmanager.files,
     ].map(inPrometheusFolder),
     ...Object.entries(packages).map(([service, name]) => renderArguments(service, name, config, minorVersion)),

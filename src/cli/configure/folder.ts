@@ -7,6 +7,7 @@ import { renderAlertmanager } from './alertmanager.ts';
 import { createStateFolder, renderCompose } from './compose.ts';
 import { isDashboard, renderGrafana, renderGrafanaAccess } from './grafana.ts';
 import { lacksGrafanaPasswords } from './login-obstacles.ts';
+import { renderOwnRules } from './own-rules.ts';
 import { planComposeLogins } from './plan-logins.ts';
 import { renderPrometheus } from './prometheus.ts';
 import { listReceivers } from './receivers.ts';
@@ -14,7 +15,8 @@ import { renderRules } from './rules.ts';
 import { planScrapeAccess } from './scrape-access.ts';
 import { prepareSite, recordOutcomes } from './setup-record.ts';
 import { packageFolder } from './shipped.ts';
-import { chooseGroup, writeFiles } from './written-files.ts';
+import { describeSite } from './site.ts';
+import { chooseGroup, type Destination, type Outcomes, writeFiles } from './written-files.ts';
 
 const CHECKSUM_FILE = '.checksums.json';
 
@@ -34,22 +36,41 @@ export function isForExisting(folder: string): boolean {
   return existsSync(file) && readFileSync(file, 'utf8').includes('rule_group=~');
 }
 
-/**
- * Writes `alerts/`, `dashboards/`, `grafana/` and `compose.yaml` next to the configuration.
- * @param isShared whether Prometheus and Alertmanager also serve others
- */
-export function configureFolder(configFile: string, config: Config, isShared = false) {
+interface FolderOptions {
+  /** Whether Prometheus and Alertmanager also serve others. */
+  readonly isShared?: boolean;
+  readonly isDryRun?: boolean;
+}
+
+const destinationOf = (folder: string, isDryRun: boolean): Destination => ({
+  folder,
+  checksumFile: CHECKSUM_FILE,
+  group: chooseGroup(folder),
+  isAlwaysRemoved: isDashboard,
+  isDryRun,
+});
+
+/** Removes the files of the other setups, which have copies of the secrets. Dashboards stay, because a Grafana may read them. */
+export function reduceFolder(configFile: string, config: Config, isDryRun = false) {
+  const folder = dirname(resolve(configFile));
+  if (!isWritten(folder)) return { folder, outcomes: new Map() as Outcomes };
+  const destination = destinationOf(folder, isDryRun);
+  return { folder, outcomes: writeFiles(renderGrafana(config, describeSite(config), destination), destination) };
+}
+
+/** Writes `alerts/`, `dashboards/`, `grafana/` and `compose.yaml` next to the configuration. */
+export function configureFolder(configFile: string, config: Config, options: FolderOptions = {}) {
+  const { isDryRun = false, isShared = false } = options;
   const file = resolve(configFile);
   const folder = dirname(file);
   if (realpathSync(folder) === realpathSync(packageFolder))
     throw new Error(`${folder} has the shipped alerts/ and dashboards/: move ${configFile} to a folder of its own`);
-  const site = prepareSite(config, file);
-  const group = chooseGroup(folder);
+  const site = prepareSite(config, file, isDryRun);
   const receivers = listReceivers(config.notify);
   const isGuest = isShared || isForExisting(folder);
   const rules = renderRules(config, site, isGuest);
-  const destination = { folder, checksumFile: CHECKSUM_FILE, group, isAlwaysRemoved: isDashboard };
-  const passwords = preparePasswords(config);
+  const destination = destinationOf(folder, isDryRun);
+  const passwords = preparePasswords(config, isDryRun);
   const logins = planComposeLogins(config, passwords, destination, isGuest);
   const access = planScrapeAccess(config);
   const alertFiles = [
@@ -57,6 +78,7 @@ export function configureFolder(configFile: string, config: Config, isShared = f
     ...access.files,
     ...logins.files,
     ...rules,
+    ...(isGuest ? [] : renderOwnRules(file)),
     ...renderAlertmanager(receivers, site, { folder: ALERTMANAGER_FOLDER }).files,
     renderAdditions(receivers, site),
   ];
@@ -64,10 +86,12 @@ export function configureFolder(configFile: string, config: Config, isShared = f
     ...alertFiles.map((alertFile) => ({ ...alertFile, path: `alerts/${alertFile.path}` })),
     ...renderGrafana(config, site, destination),
     ...renderGrafanaAccess(passwords, !lacksGrafanaPasswords(destination)),
-    renderCompose({ file, config, site, group }),
+    renderCompose({ file, config, site, group: destination.group }),
   ];
   const outcomes = writeFiles(files, destination);
-  createStateFolder(file);
-  recordOutcomes(config, file, outcomes);
+  if (!isDryRun) {
+    createStateFolder(file);
+    recordOutcomes(config, file, outcomes);
+  }
   return { folder, outcomes, notes: isShared ? [] : logins.notes };
 }

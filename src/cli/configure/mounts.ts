@@ -47,6 +47,10 @@ function listFiles(entries: readonly Entry[], folder: string): readonly string[]
     .flatMap((path) => (isOutside(path) ? [path] : withTarget(path, folder)));
 }
 
+/** The certificates, keys and passwords that `serve` reads, besides the configuration itself. */
+export const listNamedFiles = (file: string): readonly string[] =>
+  listFiles(entriesOf(readYaml(file)), dirname(file)).map((path) => resolve(dirname(file), path));
+
 /** A link in a mounted folder needs its target too. */
 function withTarget(path: string, folder: string): readonly string[] {
   const target = attempt(() => readlinkSync(resolve(folder, path)));

@@ -26,7 +26,9 @@ export function planDebianLogins(config: Config, passwords: Passwords, setup: De
     ...describeLogins(folder, required, obstacles, passwords),
     ...describeOldPassword(folder, oldPassword),
   ];
-  const files = [...renderMonitoringLogins(config, passwords, required), ...oldPassword];
+  // Only the health check of a container logs in with promtool.
+  const logins = renderMonitoringLogins(config, passwords, required);
+  const files = [...logins.filter(({ path }) => !path.endsWith('prometheus-client.yml')), ...oldPassword];
   return { files, isHalfDone, notes: isHalfDone ? [] : notes };
 }
 

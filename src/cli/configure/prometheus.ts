@@ -1,6 +1,8 @@
 import { parse } from 'yaml';
 import type { Config } from '../../config/schema.ts';
+import { hasFleet } from '../alerts/rule-settings.ts';
 import { programLogins } from './monitoring-logins.ts';
+import { OWN_RULES_FOLDER } from './own-rules.ts';
 import { openAccess, type ScrapeAccess } from './scrape-access.ts';
 import { readShipped, toYamlFile } from './shipped.ts';
 import type { Site } from './site.ts';
@@ -42,6 +44,7 @@ const withClusterLabel = (job: Job, cluster: string): Job => ({
 /** Fits a job that asks rackwatch for its targets to the configured sources. Without its source, it is omitted. */
 function forSources(job: Job, sources: Config['sources']): readonly Job[] {
   if (!job.http_sd_configs) return [job];
+  if (job.job_name === 'bmc' && !hasFleet(sources)) return [];
   const isIncus = sources['incus'] && !sources['lxd'];
   const discoveries = job.http_sd_configs
     .map((entry) => (isIncus ? { ...entry, url: entry.url.replace('/lxd?', '/incus?') } : entry))
@@ -94,7 +97,7 @@ export function renderPrometheus(
       ...shipped.global,
       external_labels: { ...shipped.global.external_labels, cluster: escapeDollars(cluster) },
     },
-    rule_files: rules.map(({ path }) => path),
+    rule_files: [...rules.map(({ path }) => path), `${OWN_RULES_FOLDER}/*.yml`],
     alerting: {
       ...shipped.alerting,
       alertmanagers: shipped.alerting.alertmanagers.map((entry) => ({

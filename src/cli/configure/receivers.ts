@@ -16,6 +16,8 @@ export interface Receiver<Kind extends ReceiverKind = ReceiverKind> {
   readonly settings: ReceiverSettings[Kind];
   /** Empty for a heartbeat. */
   readonly severities: readonly Severity[];
+  /** Undefined if it gets the alerts of the whole cluster. */
+  readonly projects: readonly string[] | undefined;
   readonly quietHours: QuietHours | undefined;
   readonly getsReport: boolean;
 }
@@ -38,8 +40,8 @@ function usualSeverities(kind: ReceiverKind): readonly Severity[] {
 }
 
 export function listReceivers(entries: readonly NotifyEntry[]): readonly Receiver[] {
-  const areWarningsSent = entries.some((entry) =>
-    (entry.severities ?? usualSeverities(kindOf(entry))).includes('warning'),
+  const areWarningsSent = entries.some(
+    (entry) => !entry.projects && (entry.severities ?? usualSeverities(kindOf(entry))).includes('warning'),
   );
   return entries.map((entry, index) => {
     const kind = kindOf(entry);
@@ -50,6 +52,7 @@ export function listReceivers(entries: readonly NotifyEntry[]): readonly Receive
       name: number === 1 ? kind : `${kind}-${number}`,
       settings: entry[kind] as ReceiverSettings[ReceiverKind],
       severities: entry.severities ?? defaults,
+      projects: entry.projects,
       quietHours: entry.quiet_hours,
       getsReport: entry.weekly_report === true,
     };
@@ -60,17 +63,19 @@ export function listReceivers(entries: readonly NotifyEntry[]): readonly Receive
 export function describeReceivers(receivers: readonly Receiver[]): readonly string[] {
   if (receivers.length === 0) return ['– no receiver: alerts reach nobody until you add one to notify:'];
   const unsent = (['critical', 'warning'] as const).filter((severity) =>
-    receivers.every(({ severities }) => !severities.includes(severity)),
+    receivers.every(({ projects, severities }) => projects || !severities.includes(severity)),
   );
+  const scope = receivers.some(({ projects }) => projects) ? ' for the whole cluster' : '';
   return [
     ...receivers.map(describeReceiver),
-    ...unsent.map((severity) => `! no receiver gets the severity ${severity}`),
+    ...unsent.map((severity) => `! no receiver gets the severity ${severity}${scope}`),
   ];
 }
 
 function describeReceiver(receiver: Receiver): string {
-  const { getsReport, name, quietHours, severities } = receiver;
-  const text = `${name} is set to get ${severities.join(', ') || 'a request every minute'}${getsReport ? ' and the weekly report' : ''}`;
+  const { getsReport, name, projects, quietHours, severities } = receiver;
+  const scope = projects ? ` of the ${projects.length > 1 ? 'projects' : 'project'} ${projects.join(', ')}` : '';
+  const text = `${name} is set to get ${severities.join(', ') || 'a request every minute'}${scope}${getsReport ? ' and the weekly report' : ''}`;
   if (!quietHours) return `– ${text}`;
   const held = [...severities.filter((severity) => isHeldBack(receiver, severity)), ...(getsReport ? ['report'] : [])];
   return held.length > 0

@@ -1,6 +1,5 @@
-import { existsSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { readGeneratedLogin } from '../../config/monitoring-access.ts';
 import type { Config } from '../../config/schema.ts';
 import { describeError } from '../../engine/errors.ts';
 import type { AlertingProgram } from '../../model/watching/delivery.ts';
@@ -13,14 +12,12 @@ import { sudo } from '../suggest-command.ts';
 import { logCommand, poll, restartUnit, showUnit } from '../units.ts';
 import { packages } from './debian.ts';
 import { addresses } from './links.ts';
+import { ask, hasNewFlags, readLoadTimeMs } from './loaded-files.ts';
 
 const RELOAD_TIMEOUT_MS = 60_000;
 
 /** A unit that the operator has `stopped` stays so. */
-export type Reload = 'done' | 'stopped' | 'failed';
-
-const ask = (program: AlertingProgram, path: string, config: Config, host: Host): Promise<string> =>
-  host.get(`http://${addresses[program]}${path}`, readGeneratedLogin(config, program));
+export type Reload = 'done' | 'current' | 'stopped' | 'failed';
 
 export const restartProgram = (program: AlertingProgram, config: Config, host: Host): Promise<boolean> =>
   restartUnit(host, packages[program], () => ask(program, '/-/ready', config, host));
@@ -28,10 +25,7 @@ export const restartProgram = (program: AlertingProgram, config: Config, host: H
 /** Makes Debian's Prometheus or Alertmanager run its files, and prints the result. */
 export function reloadProgram(program: AlertingProgram, config: Config, host: Host): Promise<Reload> {
   const unit = packages[program];
-  const readTime = async () => {
-    const metrics = await ask(program, '/metrics', config, host).catch(() => '');
-    return new RegExp(`^${program}_config_last_reload_success_timestamp_seconds (\\S+)`, 'm').exec(metrics)?.[1];
-  };
+  const readTime = () => readLoadTimeMs(program, config, host);
   return reloadUnit(host, unit, async (needsRestart) => {
     await validate(program, host);
     const before = await readTime();
@@ -64,6 +58,12 @@ export const reloadService = (host: Host): Promise<Reload> =>
     return true;
   });
 
+export async function previewReload(host: Host, unit: string): Promise<Reload> {
+  if ((await showUnit(host, unit, 'ActiveState')) === 'inactive') return 'stopped';
+  print(`Would reload ${unit}.`);
+  return 'done';
+}
+
 async function reloadUnit(
   host: Host,
   unit: string,
@@ -81,14 +81,6 @@ async function reloadUnit(
 
 /** The `ExecReload` of Debian's units needs /bin/kill, which a minimal system lacks. */
 const hangUp = (host: Host, unit: string) => host.run('systemctl', 'kill', '--kill-who=main', '--signal=HUP', unit);
-
-/** Whether the file in /etc/default has changed since the start. `hrtime` has the same clock as systemd. */
-async function hasNewFlags(host: Host, unit: string): Promise<boolean> {
-  const startedAtMs = Number(await showUnit(host, unit, 'ExecMainStartTimestampMonotonic')) / 1000;
-  const uptimeMs = Number(process.hrtime.bigint()) / 1e6 - startedAtMs;
-  const changedAtMs = statSync(join(host.root, 'etc/default', unit), { throwIfNoEntry: false })?.mtimeMs ?? 0;
-  return changedAtMs > Date.now() - uptimeMs;
-}
 
 const validators = { prometheus: ['promtool', 'check', 'config'], alertmanager: ['amtool', 'check-config'] } as const;
 

@@ -69,14 +69,29 @@ export function renderRoute(
     if (route.receiver === NOBODY) return [route];
     const users = channels.filter(({ shippedRoute }) => shippedRoute === route.receiver);
     return users.flatMap((channel) =>
-      withCriticalOutages(splitByQuietHours({ ...route, receiver: channel.name, continue: true }, channel), channel),
+      withCriticalOutages(
+        splitByQuietHours({ ...route, receiver: channel.name, continue: true }, channel),
+        channel,
+      ).map((copy) => withProjects(copy, channel.receiver)),
     );
   });
-  const unwanted = severities.filter((severity) => channels.every((channel) => !channel.severities.includes(severity)));
+  const ofCluster = channels.filter(({ receiver }) => !receiver.projects);
+  const unwanted = severities.filter((severity) =>
+    ofCluster.every((channel) => !channel.severities.includes(severity)),
+  );
   const rest = unwanted.length > 0 ? [{ matchers: withSeverities(unwanted), receiver: NOBODY }] : [];
-  const fallback = channels.find(({ severities }) => severities.includes('warning'))?.name ?? NOBODY;
-  return { ...root, receiver: fallback, routes: [...first, ...copies, ...routeFailures(channels), ...rest] };
+  const fallback = ofCluster.find(({ severities }) => severities.includes('warning'))?.name ?? NOBODY;
+  return { ...root, receiver: fallback, routes: [...first, ...copies, ...routeFailures(ofCluster), ...rest] };
 }
+
+function withProjects(route: Route, { projects }: Receiver): Route {
+  if (!projects) return route;
+  const matcher = `project=~${JSON.stringify(projects.map(escapePattern).join('|'))}`;
+  return { ...route, matchers: [...(route.matchers ?? []), matcher] };
+}
+
+/** For a regular expression of Prometheus or Alertmanager. */
+export const escapePattern = (text: string): string => text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
 /** A critical outage also stands for warnings, so a receiver that only wants those gets it as one of them. */
 function withCriticalOutages(own: readonly Route[], { receiver, severities }: Channel): readonly Route[] {

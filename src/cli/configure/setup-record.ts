@@ -22,6 +22,8 @@ const recordSchema = z.object({
   incomplete: z.array(z.enum(alertingPrograms)),
   /** Whether the packages of Debian are in use. The files in the folder then do not count. */
   isDebian: z.boolean(),
+  /** The digest of Alertmanager's files when all receivers last accepted a test notification. */
+  tested: z.string().optional(),
 });
 
 /** What `configure` leaves beside the configuration for `serve` and `doctor`. */
@@ -45,7 +47,7 @@ function saveRecord(configFile: string, record: SetupRecord): SetupRecord | unde
 }
 
 /** The site with its digests. Creates the key if there is none. */
-export function prepareSite(config: Config, configFile: string | undefined): Site {
+export function prepareSite(config: Config, configFile: string | undefined, isDryRun = false): Site {
   const site = describeSite(config);
   const first = {
     version: 1 as const,
@@ -55,7 +57,10 @@ export function prepareSite(config: Config, configFile: string | undefined): Sit
     incomplete: [],
     isDebian: false,
   };
-  const record = configFile === undefined ? undefined : (readRecord(configFile) ?? saveRecord(configFile, first));
+  const record =
+    configFile === undefined
+      ? undefined
+      : (readRecord(configFile) ?? (isDryRun ? first : saveRecord(configFile, first)));
   return { ...site, digests: digestsOf(config, record?.key) };
 }
 
@@ -86,4 +91,16 @@ export function recordOutcomes(config: Config, configFile: string, outcomes: Out
 export function forgetDebian(configFile: string): void {
   const record = readRecord(configFile);
   if (record?.isDebian) saveRecord(configFile, { ...record, isDebian: false });
+}
+
+const digestOfReceivers = (config: Config, { key }: SetupRecord) => formatDigest(digestsOf(config, key).alertmanager);
+
+export function areReceiversTested(config: Config, configFile: string): boolean {
+  const record = readRecord(configFile);
+  return record !== undefined && record.tested === digestOfReceivers(config, record);
+}
+
+export function recordTest(config: Config, configFile: string): void {
+  const record = readRecord(configFile);
+  if (record) saveRecord(configFile, { ...record, tested: digestOfReceivers(config, record) });
 }

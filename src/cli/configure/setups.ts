@@ -1,26 +1,29 @@
+import { join } from 'node:path';
 import type { Config } from '../../config/schema.ts';
 import { listOpenPortProblems } from '../open-port.ts';
 import { print } from '../print.ts';
-import { configureDebian } from './debian.ts';
-import { configureFolder } from './folder.ts';
+import { configureDebian, type DebianOptions } from './debian.ts';
+import { configureFolder, reduceFolder } from './folder.ts';
 import { listVersionNeeds } from './integrations.ts';
 import { describeDeadLinks } from './links.ts';
+import { describeOutcomes } from './outcome-texts.ts';
 import { describeProxy, listProxyNeeds, readProxy } from './proxy.ts';
 import { describeReceivers, listReceivers } from './receivers.ts';
 import { planScrapeAccess } from './scrape-access.ts';
-import { describeOutcomes, type Outcomes } from './written-files.ts';
+import { listChanged, type Outcomes } from './written-files.ts';
 
 export const setups = ['compose', 'existing', 'debian'] as const;
 export type Setup = (typeof setups)[number];
 
-/** Writes the files of a setup, and prints the receivers and the changes. @param isReloadPending see `configureDebian` */
-export function writeSetup(setup: Setup, file: string, config: Config, root: string, isReloadPending = false) {
+/** Writes the files of a setup, and prints the receivers and the changes. */
+export function writeSetup(setup: Setup, file: string, config: Config, options: DebianOptions & { root: string }) {
+  const { isDryRun = false, root } = options;
   const isShared = setup === 'existing';
   const openPort = listOpenPortProblems(file, config);
   const { folder, isHalfDone, notes, outcomes } =
     setup === 'debian'
-      ? configureDebian(config, root, file, isReloadPending)
-      : { ...configureFolder(file, config, isShared), isHalfDone: false };
+      ? configureDebian(config, root, file, options)
+      : { ...configureFolder(file, config, { isShared, isDryRun }), isHalfDone: false };
   const receivers = listReceivers(config.notify);
   const proxy = readProxy(config.proxy);
   print(
@@ -31,10 +34,20 @@ export function writeSetup(setup: Setup, file: string, config: Config, root: str
     ...(isShared ? [...listVersionNeeds(receivers), ...listProxyNeeds(receivers, proxy)] : []),
     ...describeDeadLinks(config, setup),
     ...[...openPort, ...planScrapeAccess(config).problems].map((line) => `! ${line}`),
-    ...describeOutcomes(outcomes, folder),
+    ...describeOutcomes(outcomes, folder, isDryRun),
     ...notes,
   );
-  return { outcomes, isHalfDone };
+  const changedFiles = listChanged(outcomes).map((path) => join(folder, path));
+  if (setup === 'debian') changedFiles.push(...removeUnusedFiles(file, config, isDryRun));
+  return { outcomes, changedFiles, isHalfDone };
+}
+
+/** For the setup with Debian's packages. @returns the changed files */
+export function removeUnusedFiles(file: string, config: Config, isDryRun = false): readonly string[] {
+  const { folder, outcomes } = reduceFolder(file, config, isDryRun);
+  const changed = listChanged(outcomes);
+  if (changed.length > 0) print(...describeOutcomes(outcomes, folder, isDryRun));
+  return changed.map((path) => join(folder, path));
 }
 
 export const hasConflict = (outcomes: Outcomes): boolean =>

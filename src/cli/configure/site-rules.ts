@@ -5,9 +5,9 @@ import { renderRuleFiles } from '../../rules/render.ts';
 import { mapRules, type Rule, type RuleFile } from '../../rules/rule.ts';
 import { withMatcher } from '../../rules/scope.ts';
 import { ruleSettingsOf } from '../alerts/rule-settings.ts';
-import { escapePattern } from './additions.ts';
 import { type Digest, formatDigest } from './digest.ts';
 import { integrationOf, listReceivers } from './receivers.ts';
+import { escapePattern } from './routes.ts';
 import type { Site } from './site.ts';
 
 /**
@@ -19,7 +19,7 @@ export function listRuleFiles(config: Config, site: Site, isShared = false): rea
   const { cluster, digests, grafanaUrl, url } = site;
   // An Alertmanager that only counts per integration has no `receiver_name`.
   const criticalReceivers = listReceivers(notify)
-    .filter(({ severities }) => severities.includes('critical'))
+    .filter(({ projects, severities }) => !projects && severities.includes('critical'))
     .map(({ kind, name }) => `integration="${integrationOf(kind)}", receiver_name=~"|(rackwatch-)?${name}-critical.*"`);
   const adapt = (rule: Rule): Rule => ({
     ...rule,

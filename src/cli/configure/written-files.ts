@@ -1,4 +1,15 @@
-import { chmodSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
+import {
+  chmodSync,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmdirSync,
+  rmSync,
+  statSync,
+} from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { removeDrafts, replaceFile } from '../replace-file.ts';
 import {
@@ -29,6 +40,8 @@ export interface Destination extends ChecksumLocation {
   readonly isReplaceable?: (path: string) => boolean;
   /** Whether an unedited file that is no longer generated must go, even if an edited one names it. */
   readonly isAlwaysRemoved?: (path: string) => boolean;
+  /** Only the outcomes are wanted. */
+  readonly isDryRun?: boolean | undefined;
 }
 
 /**
@@ -57,8 +70,9 @@ export type Outcomes = ReadonlyMap<string, Outcome>;
  * secret that it names. After an interruption, the next run finishes the job.
  */
 export function writeFiles(wanted: readonly GeneratedFile[], destination: Destination): Outcomes {
-  const { checksumFile, folder } = destination;
-  const outcomes = new Map<string, Outcome>(moveUnreadableAside(destination).map((path) => [path, 'unreadable']));
+  const { folder, isDryRun } = destination;
+  const unreadable = isDryRun ? [] : moveUnreadableAside(destination);
+  const outcomes = new Map<string, Outcome>(unreadable.map((path) => [path, 'unreadable']));
   const before = readChecksums(destination);
   const editedTexts = listEdited(wanted, destination).map(({ path }) => readFileSync(join(folder, path), 'utf8'));
   const isInUse = (path: string) =>
@@ -69,24 +83,63 @@ export function writeFiles(wanted: readonly GeneratedFile[], destination: Destin
   const checksums = Object.fromEntries(files.map(({ path, text }) => [path, checksumOf(text)]));
   for (const { path, text } of files)
     if (findDigests(text).length > 0) checksums[contentKey(path)] = checksumOf(withoutDigests(text));
+  for (const file of files) outcomes.set(file.path, judgeFile(file, before, destination));
+  const kept = judgeLeftovers(files, outcomes, { before, folder, isInUse });
+  if (!isDryRun) store({ files, outcomes, before, checksums, kept }, destination);
+  return outcomes;
+}
+
+interface Plan {
+  readonly files: readonly GeneratedFile[];
+  /** The copies of replaced files are added. */
+  readonly outcomes: Map<string, Outcome>;
+  readonly before: Checksums;
+  readonly checksums: Checksums;
+  /** Of the files that are no longer generated, but still in use. */
+  readonly kept: Checksums;
+}
+
+function store({ before, checksums, files, kept, outcomes }: Plan, destination: Destination): void {
+  const { checksumFile, folder } = destination;
   // Secret, because a password could be guessed from its checksum.
   const save = (path: string, value: object) =>
     write({ path, text: `${JSON.stringify(value, null, 2)}\n`, isSecret: true }, destination);
   for (const path of listPending(destination)) removeDrafts(join(folder, path));
-  save(checksumFile, before);
-  save(pendingFileOf(destination), { version: 1, checksums });
+  if (listChanged(outcomes).length > 0) {
+    save(checksumFile, before);
+    save(pendingFileOf(destination), { version: 1, checksums });
+  }
   for (const file of files)
     if (isForeign(file, before[file.path], destination) && destination.isReplaceable?.(file.path))
       outcomes.set(keepCopy(file.path, folder), 'copied');
-  for (const file of files) outcomes.set(file.path, updateFile(file, before, destination));
-  Object.assign(checksums, removeLeftovers(files, outcomes, { before, folder, isInUse }));
-  save(checksumFile, checksums);
-  rmSync(join(folder, pendingFileOf(destination)));
-  return outcomes;
+  for (const file of files) storeFile(file, outcomes.get(file.path), destination);
+  for (const [path, outcome] of outcomes) if (outcome === 'removed') remove(path, folder);
+  save(checksumFile, { ...checksums, ...kept });
+  rmSync(join(folder, pendingFileOf(destination)), { force: true });
 }
 
+function storeFile(file: GeneratedFile, outcome: Outcome | undefined, destination: Destination): void {
+  const path = `${file.path}.new`;
+  if (outcome === 'conflict' || outcome === 'stale') write({ ...file, path }, destination);
+  else rmSync(join(destination.folder, path), { force: true });
+  if (outcome === 'written' || outcome === 'unused') write(file, destination);
+}
+
+/** Also removes the folders that become empty. */
+function remove(path: string, folder: string): void {
+  rmSync(join(folder, path));
+  for (let parent = dirname(path); parent !== '.'; parent = dirname(parent)) {
+    const inner = join(folder, parent);
+    if (!lstatSync(inner).isDirectory() || readdirSync(inner).length > 0) return;
+    rmdirSync(inner);
+  }
+}
+
+export const listChanged = (outcomes: Outcomes): readonly string[] =>
+  [...outcomes.keys()].filter((path) => outcomes.get(path) === 'written' || outcomes.get(path) === 'removed');
+
 /** Adds the outcomes for the files of the last run that are no longer generated. @returns the checksums of those in use */
-function removeLeftovers(
+function judgeLeftovers(
   files: readonly GeneratedFile[],
   outcomes: Map<string, Outcome>,
   { before, folder, isInUse }: Folder,
@@ -99,10 +152,7 @@ function removeLeftovers(
       checksums[path] = checksum;
       const next = files.find((file) => withoutNumber(file.path) === withoutNumber(path));
       if (next && !isInUse(next.path)) outcomes.set(next.path, 'unused');
-    } else {
-      rmSync(join(folder, path));
-      outcomes.set(path, 'removed');
-    }
+    } else outcomes.set(path, 'removed');
   }
   return checksums;
 }
@@ -165,21 +215,15 @@ function keepCopy(path: string, folder: string): string {
 /** For the checksum without the digest, whose change nobody has to take over. */
 const contentKey = (path: string): string => `${path}#content`;
 
-function updateFile(file: GeneratedFile, before: Checksums, destination: Destination): Outcome {
+function judgeFile(file: GeneratedFile, before: Checksums, destination: Destination): Outcome {
   const lastChecksum = before[file.path];
   const path = join(destination.folder, file.path);
-  const [present, wanted] = [checksumOfFile(path), checksumOf(file.text)];
-  if (!isEdited(file, lastChecksum, destination)) {
-    rmSync(`${path}.new`, { force: true });
-    if (present === wanted) return 'unchanged';
-    write(file, destination);
-    return 'written';
-  }
+  if (!isEdited(file, lastChecksum, destination))
+    return checksumOfFile(path) === checksumOf(file.text) ? 'unchanged' : 'written';
   const isSame = checksumOf(withoutDigests(file.text)) === (before[contentKey(file.path)] ?? lastChecksum);
   const edited = readFileSync(path, 'utf8');
   const isStale = file.hasOtherSecret?.(edited);
   if (isSame && !isStale && !existsSync(`${path}.new`)) return hasDigestOf(file, edited) ? 'edited' : 'unverified';
-  write({ ...file, path: `${file.path}.new` }, destination);
   return isStale ? 'stale' : 'conflict';
 }
 
@@ -189,6 +233,7 @@ const hasDigestOf = ({ text }: GeneratedFile, edited: string): boolean =>
 /** Ignores the umask, because Prometheus, Alertmanager and Grafana run as other users. */
 function write({ isSecret, path, text }: GeneratedFile, { folder, group }: Destination): void {
   const file = join(folder, path);
+  if (checksumOfFile(file) === checksumOf(text)) return;
   createFolder(dirname(file));
   replaceFile(file, text, isSecret ? 0o640 : 0o644, isSecret ? group : undefined);
 }
@@ -213,38 +258,4 @@ function createFolder(folder: string): void {
   // A needless chmod would drop the setgid bit if this user is not in the group.
   if ((mode & 0o755) !== 0o755) chmodSync(draft, mode | 0o755);
   renameSync(draft, folder);
-}
-
-export function describeOutcomes(outcomes: Outcomes, folder: string): readonly string[] {
-  const pathsWith = (...wanted: readonly Outcome[]) =>
-    [...outcomes].flatMap(([path, outcome]) => (wanted.includes(outcome) ? [path] : []));
-  const changed = pathsWith('written', 'removed');
-  const copies = pathsWith('copied');
-  const shortNames = changed.map((path) =>
-    path.replace(/((?:rules|templates|secrets|logins|dashboards|grafana)\/).*/, '$1'),
-  );
-  return [
-    changed.length > 0
-      ? `Updated in ${folder}: ${[...new Set(shortNames)].join(', ')}`
-      : `No file in ${folder} changed.`,
-    ...(copies.length > 0 ? [`Kept the replaced files as ${copies.join(', ')}`] : []),
-    ...pathsWith('unreadable').map(
-      (path) =>
-        `! The checksums were damaged or from a newer release, and are now in ${path}. Each file that differs counts as edited.`,
-    ),
-    ...pathsWith('edited', 'unverified').map((path) => `Kept your version of ${path}.`),
-    ...pathsWith('unverified').map(
-      (path) =>
-        `! Could not verify that ${path} has the current settings. To be sure, move it away, run this command again, and repeat your edits in the new file.`,
-    ),
-    ...pathsWith('abandoned').map(
-      (path) =>
-        `! ${path} was edited and is kept, but the generated files no longer use it. Load it yourself, or delete it.`,
-    ),
-    ...pathsWith('unused').map((path) => `! Your edited file still names an old secret. The new one is ${path}.`),
-    ...pathsWith('stale').map((path) => `! A receiver in ${path} has another secret than its entry in notify.`),
-    ...pathsWith('conflict', 'stale').map(
-      (path) => `! ${path} was edited and is kept. Take over the changes of ${path}.new, and then delete that file.`,
-    ),
-  ];
 }

@@ -1,5 +1,6 @@
 import { isMap, isSeq, parseDocument } from 'yaml';
 import { matchesWildcard } from '../../protocols/wildcard.ts';
+import { hasAccessKeys } from '../../sources/frr/config.ts';
 import { printable } from '../printable.ts';
 import type { ConfiguredSources } from './configured-sources.ts';
 import type { Prompt } from './prompt.ts';
@@ -73,7 +74,8 @@ export function listTestedAdditions(discovery: Discovery, old: ConfiguredSources
   const newProbes = listNewProbes(discovery);
   const additions: Addition[] = [];
   if (old.frr && newRouters) {
-    const access = newRouters.needsAccess ? lxdKeys(discovery) : {};
+    // An `lxd` key of the source that only has a login replaces the cluster's connection.
+    const access = newRouters.needsAccess && hasAccessKeys(old.frr.lxd) ? lxdKeys(discovery) : {};
     const entries = newRouters.routers.map(({ lxd, name }) => ({ name, lxd: { ...lxd, ...access } }));
     additions.push({ path: ['sources', 'frr', 'routers'], entries });
   }

@@ -1,8 +1,6 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { tryReadText } from '../../config/configured-file.ts';
-import { shellWord } from '../../engine/shell-word.ts';
-import { requiredCapabilities } from '../../protocols/ceph-monitor/commands.ts';
 import { parseKey } from '../../protocols/ceph-monitor/key.ts';
 import { monitorData } from '../../sources/ceph/collectors/monitor-data.ts';
 import type { CephConfig } from '../../sources/ceph/config.ts';
@@ -11,6 +9,7 @@ import { printable } from '../printable.ts';
 import { saveSecret } from './files.ts';
 import { Progress } from './progress.ts';
 import type { Prompt } from './prompt.ts';
+import { createCephKey } from './remedies.ts';
 import type { Discovery } from './render.ts';
 import { parseSource, trySource } from './try-source.ts';
 
@@ -36,10 +35,9 @@ export async function askForCephKey(
   const prepared = preparedFiles.filter((path) => existsSync(join(folder, path)));
   for (const path of prepared) if (await works(path)) return path;
   if (prompt.acceptsDefaults) return undefined;
-  const client = discovery.lxd.platform === 'MicroCloud' ? 'microceph.ceph' : 'ceph';
   print(
     'To tell whether a server can reboot, rackwatch needs a read-only Ceph key. On a Ceph host, run:',
-    `  sudo ${client} auth get-or-create-key ${shellWord(settings.monitor_user)} mon '${requiredCapabilities}'`,
+    createCephKey(discovery.lxd, settings.monitor_user),
   );
   for (let key = await readKey(prompt); key !== undefined; key = await readKey(prompt)) {
     const path = saveSecret(folder, 'ceph.key', key);

@@ -8,10 +8,9 @@ import { printable } from '../printable.ts';
 import { saveSecret } from './files.ts';
 import { Progress } from './progress.ts';
 import type { Prompt } from './prompt.ts';
+import { BMC_USER, createBmcUser } from './remedies.ts';
 import type { BmcEntry, NewBmcs } from './render.ts';
 import { parseSource, trySource } from './try-source.ts';
-
-const DEFAULT_USER = 'monitor';
 
 /** Where a script or an interrupted run has left the password. */
 const PREPARED_FILE = 'secrets/bmc.password';
@@ -34,6 +33,7 @@ export async function logInToBmcs(
   let pending = bmcs;
   let isPowerDenied = false;
   let known = findKnownLogin(folder, old);
+  if (!known && bmcs.length > 0 && !prompt.acceptsDefaults) print(...createBmcUser);
   while (pending.length > 0) {
     const login = known ?? (await askForLogin(pending, prompt, folder, old));
     if (!login) break;
@@ -56,7 +56,7 @@ function findKnownLogin(folder: string, old: BmcConfig | undefined): Login | und
   if (old?.defaults.password ?? old?.defaults.password_file) return { keys: {}, save: () => ({}) };
   const file = join(folder, PREPARED_FILE);
   if (!existsSync(file)) return undefined;
-  const user = old?.defaults.user ?? DEFAULT_USER;
+  const user = old?.defaults.user ?? BMC_USER;
   return {
     keys: { user, password_file: secretFile().parse(file) },
     save: () => ({ user, password_file: PREPARED_FILE }),
@@ -71,16 +71,12 @@ async function askForLogin(
 ): Promise<Login | undefined> {
   if (prompt.acceptsDefaults) {
     print(
-      `  To add the BMCs with --yes, put the password for the BMC user ${DEFAULT_USER} in ${join(folder, PREPARED_FILE)}.`,
+      `  To add the BMCs with --yes, put the password for the BMC user ${BMC_USER} in ${join(folder, PREPARED_FILE)}.`,
     );
     return undefined;
   }
-  print(
-    printable(
-      `Enter the BMC login for ${bmcs.map(({ member }) => member).join(', ')}. The USER privilege level is enough.`,
-    ),
-  );
-  const user = await prompt.ask('  BMC user', old?.defaults.user ?? DEFAULT_USER);
+  print(printable(`Enter the BMC login for ${bmcs.map(({ member }) => member).join(', ')}.`));
+  const user = await prompt.ask('  BMC user', old?.defaults.user ?? BMC_USER);
   const password = await prompt.askSecret('  BMC password, or Enter to skip');
   if (password === '') return undefined;
   return {

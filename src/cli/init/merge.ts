@@ -1,6 +1,6 @@
 import { type Document, isAlias, isCollection, isMap, isSeq, parseDocument, type YAMLMap, type YAMLSeq } from 'yaml';
 import type { Addition } from './additions.ts';
-import { type Discovery, lxdKeys, renderConfig, type Settings } from './render.ts';
+import { type Discovery, renderConfig, type Settings } from './render.ts';
 
 export interface Merged {
   readonly text: string;
@@ -18,14 +18,10 @@ export function mergeConfig(
   const document = parseDocument(oldText);
   const oldSources = document.get('sources');
   const discoveredSources = parseDocument(renderConfig(discovery)).get('sources') as YAMLMap;
-  const lacksAccess = discovery.newInternetProbes?.needsAccess && document.hasIn(['sources', 'probes']);
   const sources = discoveredSources.items.filter(({ key }) => !isMap(oldSources) || !oldSources.has(String(key)));
   if (isMap(oldSources)) oldSources.items.push(...sources);
   else document.set('sources', discoveredSources);
-  const ofSources = {
-    ceph: { monitor_keyring: discovery.cephKeyring },
-    probes: lacksAccess ? { lxd: lxdKeys(discovery) } : undefined,
-  };
+  const ofSources = { ceph: { monitor_keyring: discovery.cephKeyring } };
   const values = listValues({ ...settings, sources: ofSources }).filter(([, value]) => value !== undefined);
   // An owner who has switched the buttons off keeps that.
   const isDecided = ([key]: readonly string[]) => key === 'accept_by_http' && document.has(key);

@@ -1,4 +1,4 @@
-import { dirname, join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { isMap, parseDocument } from 'yaml';
 import { loadConfig } from '../../config/load.ts';
 import { localOptions } from '../../config/monitoring-access.ts';
@@ -10,14 +10,18 @@ import { alertingPrograms } from '../../model/watching/delivery.ts';
 import { JsonApi } from '../../protocols/prometheus/api.ts';
 import { readText } from '../../protocols/text-file.ts';
 import { sources } from '../../sources/index.ts';
+import { checkOwnRules } from '../configure/check-own-rules.ts';
 import { configureDebian, isConfigured, listMissingPackages, packages, planDebian } from '../configure/debian.ts';
-import { configureFolder, hasForeignAlerts } from '../configure/folder.ts';
 import { findInstallObstacle, findUnitObstacle, installPackages } from '../configure/install-packages.ts';
 import { listDebianCommands } from '../configure/instructions.ts';
 import { addresses, reaches } from '../configure/links.ts';
+import { isProgramCurrent } from '../configure/loaded-files.ts';
+import { describeOutcomes } from '../configure/outcome-texts.ts';
 import { listReceivers } from '../configure/receivers.ts';
 import { restartProgram } from '../configure/reload.ts';
-import { describeOutcomes, listEdited } from '../configure/written-files.ts';
+import { areReceiversTested, recordTest } from '../configure/setup-record.ts';
+import { removeUnusedFiles } from '../configure/setups.ts';
+import { listEdited, type Outcomes } from '../configure/written-files.ts';
 import type { Host } from '../host.ts';
 import { splitAddress } from '../listen-address.ts';
 import { print } from '../print.ts';
@@ -71,14 +75,17 @@ function findPackageObstacle(config: Config, host: Host): string | undefined {
 }
 
 /** Installs both programs, and writes their files and the link by which rackwatch knows that Alertmanager must answer. */
-export async function configureMonitoring(file: string, config: Config, host: Host): Promise<void> {
+export async function configureMonitoring(file: string, config: Config, host: Host): Promise<Outcomes> {
   await installPackages(host);
+  await checkOwnRules(file, host);
   // Some obstacles depend on the installed versions.
   const obstacle = findPackageObstacle(config, host);
   if (obstacle) throw new Error(obstacle);
   const linked = config.links.alertmanager ? config : addLink(file);
   const { folder, notes, outcomes } = configureDebian(linked, host.root, file);
   print(...describeOutcomes(outcomes, folder), ...notes);
+  removeUnusedFiles(file, linked);
+  return outcomes;
 }
 
 function addLink(file: string): Config {
@@ -88,22 +95,25 @@ function addLink(file: string): Config {
   document.setIn(['links', 'alertmanager'], LOCAL_ALERTMANAGER);
   saveConfig(file, renderEdited(document, text));
   print(`Added to ${file}: links.alertmanager.`);
-  const config = loadConfig(file, sources, insights);
-  // compose.yaml has the link too.
-  if (!hasForeignAlerts(dirname(resolve(file)))) configureFolder(file, config);
-  return config;
+  return loadConfig(file, sources, insights);
 }
 
 /** @returns whether both programs run, and each receiver has accepted a test message */
-export async function startMonitoring(file: string, config: Config, host: Host): Promise<boolean> {
+export async function startMonitoring(file: string, config: Config, host: Host, outcomes: Outcomes): Promise<boolean> {
   const results: boolean[] = [];
-  for (const key of alertingPrograms) results.push(await restartProgram(key, config, host));
+  for (const key of alertingPrograms) {
+    if (await isProgramCurrent(key, config, host, outcomes)) print(`✓ ${packages[key]} is up to date`);
+    else results.push(await restartProgram(key, config, host));
+  }
   if (results.includes(false)) return false;
+  if (areReceiversTested(config, file)) return true;
   const alertmanager = new Alertmanager(
     new JsonApi({ url: LOCAL_ALERTMANAGER, ...localOptions(config, 'alertmanager') }),
   );
-  if (await testReceivers(listReceivers(config.notify), alertmanager, host).finally(() => alertmanager.close()))
+  if (await testReceivers(listReceivers(config.notify), alertmanager, host).finally(() => alertmanager.close())) {
+    recordTest(config, file);
     return true;
+  }
   print(
     `  Check the receivers in ${file}, and the URL and password files that it refers to.`,
     `  To see the full error, run: ${logCommand(packages.alertmanager)}`,

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { SERVICE_FOLDER } from '../../config/state-location.ts';
 import { bracketIPv6 } from '../../engine/brackets.ts';
 import { shellWord } from '../../engine/shell-word.ts';
+import { requiredCapabilities } from '../../protocols/ceph-monitor/commands.ts';
 import { sudo } from '../suggest-command.ts';
 import { MANAGER_PORT } from './discover-ceph.ts';
 import type { FoundLxd } from './discover-lxd.ts';
@@ -44,3 +45,21 @@ export function copyOvnKeys({ members, ovnKeys, platform, server }: FoundLxd, fo
   });
   return ['Copy the OVN keys from a member. Note that they also give write access to OVN:', ...commands];
 }
+
+/** The command that prints a read-only key, on a Ceph host. */
+export function createCephKey({ platform }: FoundLxd, user = 'client.rackwatch'): string {
+  const client = platform === 'MicroCloud' ? 'microceph.ceph' : 'ceph';
+  return `  sudo ${client} auth get-or-create-key ${shellWord(user)} mon '${requiredCapabilities}'`;
+}
+
+export const BMC_USER = 'monitor';
+
+/** Privilege 2 is USER, which can only read. Most boards have their network on channel 1. */
+export const createBmcUser = [
+  'To create a read-only BMC user, run this on each server. Replace 5 with an ID that is free in the list:',
+  '  sudo ipmitool user list 1',
+  `  sudo ipmitool user set name 5 ${BMC_USER}`,
+  '  sudo ipmitool user set password 5',
+  '  sudo ipmitool channel setaccess 1 5 ipmi=on privilege=2',
+  '  sudo ipmitool user enable 5',
+];

@@ -169,7 +169,7 @@ export const listNewProbes = ({ newInternetProbes, newSites = [] }: Discovery) =
 ];
 
 function renderProbes(discovery: Discovery): string[] {
-  const { newInternetProbes, wantsProbes } = discovery;
+  const { wantsProbes } = discovery;
   const entries = listNewProbes(discovery);
   const targets = entries.length > 0 ? entries : undefined;
   if (!wantsProbes && !targets) return [];
@@ -180,7 +180,7 @@ function renderProbes(discovery: Discovery): string[] {
       : []),
     '# To add a web site, run: rackwatch init --site www.example.net',
     ...yamlLines({
-      probes: { derived: wantsProbes || undefined, targets, lxd: newInternetProbes && lxdKeys(discovery) },
+      probes: { derived: wantsProbes || undefined, targets },
     }),
   ];
 }
@@ -211,7 +211,7 @@ function renderFrr(discovery: Discovery): string[] {
       ? '# Alerts on providers need roles: { transit: [AS of a provider] }.'
       : '# Check the roles: they are a guess.',
     ...proposals.flatMap(([role, asList]) => asList.map((system) => `# ${role}: ${describeAs(system)}`)),
-    ...yamlLines({ frr: { lxd: lxdKeys(discovery), routers, roles: proposals.length > 0 ? roles : undefined } }),
+    ...yamlLines({ frr: { routers, roles: proposals.length > 0 ? roles : undefined } }),
   ];
 }
 

@@ -45,13 +45,13 @@ export function findServiceObstacle(file: string, host: Host): string | undefine
   return undefined;
 }
 
-/** @returns whether the user of the service may open the endpoint */
+/** @returns whether the user of the service may open the endpoint, or `joined` if it may after a restart */
 export async function offerSocketGroup(
   endpoint: string,
   prompt: Prompt,
   host: Host,
   isRequested: boolean,
-): Promise<boolean> {
+): Promise<boolean | 'joined'> {
   const socket = socketOf(endpoint);
   if (socket === undefined) return true;
   const group = await host.run('stat', '-Lc', '%G', socket);
@@ -59,7 +59,7 @@ export async function offerSocketGroup(
   const question = `Add the rackwatch user to the ${group} group, so that it can open the socket? This is equivalent to root access on this host.`;
   if (group !== 'root' && (isRequested || (await prompt.offer(question, '--join-socket-group')))) {
     await host.run('usermod', '-aG', group, 'rackwatch');
-    return true;
+    return 'joined';
   }
   print('! The web UI will not show any servers until the service can open its socket.');
   print(...describeStart(host.serviceConfig, endpoint));

@@ -2,6 +2,8 @@ import { OWN_USER, passwordFileOf } from '../../config/logins.ts';
 import type { Config } from '../../config/schema.ts';
 import { describeError } from '../../engine/errors.ts';
 import { describeWaysToStart } from '../configure/instructions.ts';
+import { isServiceCurrent } from '../configure/loaded-files.ts';
+import { areReceiversTested } from '../configure/setup-record.ts';
 import type { Host } from '../host.ts';
 import { print } from '../print.ts';
 import { suggestCommand } from '../suggest-command.ts';
@@ -19,8 +21,8 @@ interface Setup {
   readonly joinsSocketGroup: boolean;
   /** Whether Debian's Prometheus and Alertmanager were set up from this file. */
   readonly isSetUp: boolean;
-  /** Whether the folder has our files for Docker and for an existing Prometheus. */
-  readonly hasOwnAlerts: boolean;
+  /** Writes the files for Docker and for an existing Prometheus. @returns false if the folder has others */
+  readonly writeFolder: () => Promise<boolean>;
   /** Called as soon as the pages answer. */
   readonly onRunning: () => void;
 }
@@ -32,53 +34,59 @@ export async function offerStart(setup: Setup, prompt: Prompt, host: Host): Prom
   const wants = async (question: string) => isRequested || (prompt.isInteractive && prompt.recommend(question, ''));
   const monitoring = findServiceObstacle(file, host) ? undefined : inspectMonitoring(file, config, host);
   if (!monitoring || !(await wants('Start or restart the rackwatch service?'))) {
-    if (!setup.isSetUp) print(...describeLater(setup, monitoring));
+    if (!setup.isSetUp) print(...(await prepareOtherSetups(setup, monitoring)));
     return true;
   }
-  const hasAccess = await attempt(() => offerSocketGroup(endpoint, prompt, host, setup.joinsSocketGroup));
-  const andTest = config.notify.length > 0 ? ', and send a test notification' : '';
-  const setUp = monitoring.needsInstallation ? 'Install' : 'Configure';
-  const wantsMonitoring =
-    !monitoring.obstacle && (await wants(`${setUp} and start Prometheus and Alertmanager${andTest}?`));
-  const hasStarted = await startAll(setup, wantsMonitoring, host);
+  const access = await attempt(() => offerSocketGroup(endpoint, prompt, host, setup.joinsSocketGroup));
+  const wantsMonitoring = !monitoring.obstacle && (await wants(askAboutMonitoring(setup, monitoring)));
+  const hasStarted = await startAll(setup, { wantsMonitoring, hasNewGroup: access === 'joined' }, host);
   if (!hasStarted)
     print(`After you fix the problem, run: ${suggestCommand(isRequested ? 'init --start' : 'init', file)}`);
-  if (!wantsMonitoring) print('', ...describeLater(setup, monitoring));
-  const isComplete = hasAccess && wantsMonitoring;
+  if (!wantsMonitoring) print('', ...(await prepareOtherSetups(setup, monitoring)));
+  const isComplete = access !== false && wantsMonitoring;
   return hasStarted && (isComplete || !isRequested);
 }
 
-async function startAll({ config, file, onRunning }: Setup, withMonitoring: boolean, host: Host): Promise<boolean> {
-  const configure = async () => {
-    await configureMonitoring(file, config, host);
-    return true;
-  };
+function askAboutMonitoring({ config, file }: Setup, { needsInstallation }: Monitoring): string {
+  const andTest = config.notify.length > 0 && !areReceiversTested(config, file) ? ', and send a test notification' : '';
+  return `${needsInstallation ? 'Install' : 'Configure'} and start Prometheus and Alertmanager${andTest}?`;
+}
+
+async function startAll(
+  { config, file, onRunning }: Setup,
+  { hasNewGroup, wantsMonitoring }: Readonly<Record<'wantsMonitoring' | 'hasNewGroup', boolean>>,
+  host: Host,
+): Promise<boolean> {
   // This comes first, because it adds a key to the configuration of rackwatch.
-  const isConfigured = withMonitoring && (await attempt(configure));
-  const isRunning = await startService(host);
+  const outcomes = wantsMonitoring && (await attempt(() => configureMonitoring(file, config, host)));
+  const isCurrent = !hasNewGroup && (await isServiceCurrent(host));
+  if (isCurrent) print('✓ rackwatch is up to date');
+  const isRunning = isCurrent || (await startService(host));
   if (isRunning) onRunning();
-  if (!withMonitoring) return isRunning;
-  const isMonitored = isConfigured && (await attempt(() => startMonitoring(file, config, host)));
+  if (!wantsMonitoring) return isRunning;
+  const isMonitored = outcomes && (await attempt(() => startMonitoring(file, config, host, outcomes)));
   return isRunning && isMonitored;
 }
 
 /** A failed step does not prevent the others. */
-const attempt = (step: () => Promise<boolean>): Promise<boolean> =>
+const attempt = <T>(step: () => Promise<T>): Promise<T | false> =>
   step().catch((error: unknown) => {
     print(`✗ ${describeError(error)}`);
     return false;
   });
 
-function describeLater(
-  { config, file, hasOwnAlerts, isSetUp }: Setup,
+/** @returns the ways to get notifications later */
+async function prepareOtherSetups(
+  { config, file, isSetUp, writeFolder }: Setup,
   monitoring: Monitoring | undefined,
-): readonly string[] {
+): Promise<readonly string[]> {
   const obstacle = monitoring?.obstacle;
   if (isSetUp)
     return [
       `! Prometheus and Alertmanager are unchanged${obstacle ? `: ${obstacle}` : ''}.`,
       `Next: ${suggestCommand('configure', file)}`,
     ];
+  const hasOwnAlerts = await writeFolder();
   return [
     'Notifications need Prometheus and Alertmanager.',
     ...(obstacle ? [`! init did not set them up: ${obstacle}.`] : []),

@@ -17,7 +17,7 @@ import { MANAGER_PORT } from './discover-ceph.ts';
 import { NODE_PORT } from './discover-nodes.ts';
 import { NORTHBOUND_PORT } from './discover-ovn.ts';
 import { listMembersWithoutVswitch } from './discover-vswitches.ts';
-import { copyOvnKeys, enableCephMetrics } from './remedies.ts';
+import { copyOvnKeys, createBmcUser, createCephKey, enableCephMetrics } from './remedies.ts';
 import type { Discovery } from './render.ts';
 import { describeRights } from './rights.ts';
 import type { Unread } from './try-source.ts';
@@ -180,6 +180,8 @@ function describeCeph(input: Input): Row {
   if (!ceph)
     return describeUnread('ceph', input, `no manager answers on port ${MANAGER_PORT}`, [
       ...enableCephMetrics(input.lxd),
+      'Also create a read-only key, for which init will ask:',
+      createCephKey(input.lxd),
       'init cannot detect a manager that uses TLS, a password or another port. Add it to sources.ceph yourself.',
     ]);
   const addresses = input.ceph.unreachableMonitors.join(', ');
@@ -194,12 +196,14 @@ function describeCeph(input: Input): Row {
 
 const withSteps = (row: Row, steps: readonly string[]): Row => ({ ...row, steps: [...(row.steps ?? []), ...steps] });
 
-function describeCephKey({ configured: { ceph }, file }: Input): readonly string[] {
+function describeCephKey({ configured: { ceph }, file, lxd }: Input): readonly string[] {
   if (!ceph || ceph.monitor_keyring) return [];
   const { failure_domain: domain, min_size: minSize } = ceph.pool_defaults;
   const hasMonitors = ceph.monitors.length > 0 || ceph.conf;
   return [
     `! Without a Ceph key, rackwatch cannot ${domain && minSize ? '' : 'tell whether a server can reboot, or '}read disk wear and SMART data.`,
+    '  Create it on a Ceph host:',
+    `  ${createCephKey(lxd, ceph.monitor_user)}`,
     `  ${hasMonitors ? 'To add it,' : 'To add it, first make a Ceph monitor reachable from this host. Then'} run: ${suggestCommand('init', file)}`,
   ];
 }
@@ -266,11 +270,17 @@ function describeBmc(input: Input): Row {
     return { mark: '✓', name: 'bmc', text: enumerate(lxd.members.map(({ name }) => name)), steps };
   const hasNodes = missing.every((name) => input.nodes.some(({ member }) => member === name));
   const unknown = hasNodes ? 'power supplies and fan failures' : 'power supplies, fans and temperatures';
+  // Most single servers have no BMC.
+  const isLikely = configured.bmc || bmcs.length > 0 || lxd.clustered;
   return {
     mark: configured.bmc || bmcs.length > 0 ? '!' : '–',
     name: 'bmc',
     text: `no BMC is set up for ${enumerate(missing)}, so ${unknown} are not monitored`,
-    steps: [`To add one, run: ${suggestCommand('init --bmc RANGE', file)}`, ...steps],
+    steps: [
+      ...(isLikely ? createBmcUser : []),
+      `To add one, run: ${suggestCommand('init --bmc RANGE', file)}`,
+      ...steps,
+    ],
   };
 }
 

@@ -53,7 +53,9 @@ export class LxdCluster extends AnyServer implements MemberContext {
 
   constructor(options: ClusterOptions) {
     const server = options.server ?? 'lxd';
-    const serverOptions = { ...options, title: serverTitles[server], group: new ConnectionGroup() };
+    // A source that only runs programs in instances doesn't know which of the two it talks to.
+    const title = options.server ? serverTitles[server] : 'LXD or Incus';
+    const serverOptions = { ...options, title, group: new ConnectionGroup() };
     super(options.endpoints.map((endpoint) => new LxdServer({ ...serverOptions, endpoint })));
     this.server = server;
     this.#options = options;

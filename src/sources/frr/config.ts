@@ -104,7 +104,9 @@ export const frrConfig = z
       .strictObject(lxdAccess)
       .superRefine(checkAccess)
       .prefault({})
-      .describe('Access to the LXD server of the routers.'),
+      .describe(
+        'Connection to the LXD or Incus server of the routers. By default, that of the source `lxd` or `incus`.',
+      ),
     routers: z
       .array(router)
       .min(1)

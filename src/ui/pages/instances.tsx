@@ -11,7 +11,7 @@ import { describeOutlook } from '../../report/words.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { formatCount, formatDuration, formatValue } from '../../usage/format.ts';
 import { countInstances } from '../../verdict/incidents/states/counts.ts';
-import { scopeOfInstance, scopeOfServer } from '../../verdict/silences/planned-work/work.ts';
+import { scopeOfInstance, scopeOfProject, scopeOfServer } from '../../verdict/silences/planned-work/work.ts';
 import { describeCounts } from '../../verdict/text/headline.ts';
 import { DormantAcceptances } from '../components/acceptances.tsx';
 import { Alerts } from '../components/alerts.tsx';
@@ -82,7 +82,9 @@ export const instances: View = (page) => {
           </Link>
         </div>
         {!showsUptime && <Ranges />}
+        {project && projects.has(project) && <PlanWork on={scopeOfProject(project)} />}
       </Heading>
+      {project && <PlannedWork of={[scopeOfProject(project)]} />}
       <Faults
         of={({ affectsAll = false, cause, part, silence, subject }) =>
           affectsAll ||
@@ -176,7 +178,7 @@ export const instance: View = (page) => {
         <Ranges dashboard={{ kind: 'instance', variables: { project, name } }} />
         <PlanWork on={scopeOfInstance(found)} />
       </Heading>
-      <PlannedWork of={[scopeOfInstance(found), scopeOfServer(found.member)]} />
+      <PlannedWork of={[scopeOfInstance(found), scopeOfProject(found.project), scopeOfServer(found.member)]} />
       <DormantAcceptances thing={scopeOfInstance(found).thing} />
       <Faults of={(finding) => isOwn(finding) || isOfProgram(finding) || finding.silence !== undefined} />
       <Alerts labels={{ project, name }} />

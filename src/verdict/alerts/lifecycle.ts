@@ -78,7 +78,9 @@ export function nextActiveAlerts(
     const alert = { ...series, ...nextInhibition(findInhibition(series), last, step.elapsedMs), pendingMs };
     const phase = nextPhase(alert, last, isResolving(key), step);
     const texts = phase === 'firing' ? nextTexts(last, () => describe(series), step) : { textsAgeMs: 0 };
-    active.set(key, { ...alert, phase, ...texts });
+    // Other labels would be a new alert for Alertmanager.
+    const { labels } = last?.phase === 'firing' ? last : series;
+    active.set(key, { ...alert, labels, phase, ...texts });
   }
   return active;
 }

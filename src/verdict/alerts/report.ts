@@ -77,7 +77,7 @@ function describeOutage(outage: Outage, verdict: string): readonly FiringAlert[]
   const severities = isCritical ? ['critical', ...(wasWarning ? ['warning'] : [])] : ['warning'];
   return severities.map((severity) => ({
     fault: outageFault,
-    labels: { outage: id, member, ...instance, severity },
+    labels: { outage: id, member, project: instance?.project ?? '', name: instance?.name ?? '', severity },
     texts: { summary: title, description, verdict, sinceMs },
     runbook: texts.check,
     endedAtMs,

@@ -2,6 +2,7 @@ import type { CheckInput } from '../../checks/framework/check.ts';
 import { type FaultDefinition, hasFindings } from '../../checks/framework/definition.ts';
 import { type DatedFinding, type Labels, labelSetsOf, mutedUntilOf } from '../../checks/framework/finding.ts';
 import { faults } from '../../checks/index.ts';
+import { instancesBehind } from '../incidents/states/parts.ts';
 
 /** One object for which an alert can fire, and the findings that it reports. */
 export interface AlertSeries {
@@ -12,8 +13,9 @@ export interface AlertSeries {
   readonly findings: readonly DatedFinding[];
 }
 
+/** The project of a service is unknown while its instances are, so it is no part of what a `thing` identifies. */
 export const keyOfSeries = ({ fault, labels }: Pick<AlertSeries, 'fault' | 'labels'>): string =>
-  JSON.stringify([fault.name, labels]);
+  JSON.stringify([fault.name, labels['thing'] ? { ...labels, project: undefined } : labels]);
 
 /** The labels that name the object of an alert, as in the link to its card. */
 export const identityOf = ({ alert }: FaultDefinition): readonly string[] => alert.thingLabels ?? ['thing'];
@@ -78,15 +80,18 @@ export function listLabels(fault: FaultDefinition, finding: DatedFinding): reado
 
 export interface InstanceLabels {
   readonly project: string;
-  readonly name: string;
+  /** Absent for a service, which can have several instances. */
+  readonly name?: string | undefined;
 }
 
-/** The instance that a finding is about, also if it is about a network card or a program in that instance. */
+/** The instance that a finding is about, also if it is about a network card or a program in that instance. A service has the project of its instances. */
 export function instanceOf(finding: DatedFinding): InstanceLabels | undefined {
   const { keys, kind } = finding.subject;
   const [labels = {}] = labelSetsOf(finding);
   const isInInstance = kind === 'program' || kind === 'dns' || kind === 'zone';
   const { name, project } =
     kind === 'instance' || kind === 'nic' ? { project: keys[0], name: keys[1] } : isInInstance ? labels : {};
-  return project && name ? { project, name } : undefined;
+  if (project && name) return { project, name };
+  const [shared, ...others] = new Set(instancesBehind(finding).map((instance) => instance.split('/')[0]));
+  return shared && others.length === 0 ? { project: shared } : undefined;
 }

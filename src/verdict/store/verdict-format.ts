@@ -130,7 +130,7 @@ export interface StoredOutage extends Omit<Outage, 'endReason' | 'triggers' | 's
 const outageSchema = z.object({
   id: z.string(),
   member: z.string(),
-  instance: optional(z.object({ project: z.string(), name: z.string() })),
+  instance: optional(z.object({ project: z.string(), name: z.string().optional() })),
   isCritical: z.boolean(),
   wasWarning: flag,
   sinceMs: time,

@@ -2,7 +2,7 @@ import { appendFileSync, existsSync, readdirSync, writeFileSync } from 'node:fs'
 import { parser } from '@prometheus-io/lezer-promql';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { escapePattern } from '../../../src/cli/configure/additions.ts';
+import { escapePattern } from '../../../src/cli/configure/routes.ts';
 import { withMatcher } from '../../../src/rules/scope.ts';
 import { parseRules, readRules, readShipped, rules } from '../../alerts/shipped.ts';
 import { temporaryFolder } from '../../support/temporary.ts';
@@ -28,12 +28,15 @@ test('a matcher reaches each selector of all rules, and changes nothing else', (
   }
 });
 
-test('a new installation loads the two rule files', async () => {
+test('a new installation loads the two rule files, and your own', async () => {
   const { file, folder, read } = createFolder({});
   await runCommand('configure', '--config', file);
   const names = ['faults.yml', 'rackwatch.yml'];
   expect(readdirSync(`${folder}/alerts/rules`)).toEqual(names);
-  expect(parse(read('alerts/prometheus.yml')).rule_files).toEqual(names.map((name) => `rules/${name}`));
+  expect(parse(read('alerts/prometheus.yml')).rule_files).toEqual([
+    ...names.map((name) => `rules/${name}`),
+    'rules.d/*.yml',
+  ]);
 });
 
 test.each([[[]], [['--for', 'existing']]])(

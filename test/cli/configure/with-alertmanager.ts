@@ -58,6 +58,21 @@ export function testConfiguredFiles(lab: AlertLab): void {
     expect(new Set(routed.trim().split('\n').at(-1)?.split(','))).toEqual(new Set(receivers.split(',')));
   });
 
+  test.each([
+    ['severity=critical alertname=Outage project=shop', 'slack-critical,ntfy-critical'],
+    ['severity=warning project=a.b', 'slack-warning,ntfy-warning'],
+    ['severity=warning project=a-b', 'ntfy-warning'],
+    ['severity=warning project=shop-2', 'ntfy-warning'],
+    ['severity=critical alertname=Outage', 'ntfy-critical'],
+    ['severity=critical alertname=AlertmanagerNotificationsFailing', 'ntfy-critical'],
+    ['severity=mistake', 'ntfy-warning'],
+  ])('with a receiver for projects, an alert with %s reaches %s', async (labels, receivers) => {
+    const team = { ...receiversOf(['slack'])[0], projects: ['shop', 'a.b'] };
+    const file = join(await installWith([team, ...receiversOf(['ntfy'])]), 'alertmanager.yml');
+    const routed = await amtool('config', 'routes', 'test', `--config.file=${file}`, ...labels.split(' '));
+    expect(routed.trim().split('\n').at(-1)).toBe(receivers);
+  });
+
   test('each receiver gets an alert with its secret and the link to the runbook', async () => {
     const identity = await createIdentity({ commonName: 'mail', usage: 'server', hosts: ['127.0.0.1'] });
     const [inbox, sink] = [await openInbox({ ...identity, user: 'ops', password: SECRET }), await openHttpSink()];

@@ -2,7 +2,8 @@ import fs, { appendFileSync, readFileSync, renameSync, writeFileSync } from 'nod
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { describeOutcomes, writeFiles } from '../../../src/cli/configure/written-files.ts';
+import { describeOutcomes } from '../../../src/cli/configure/outcome-texts.ts';
+import { writeFiles } from '../../../src/cli/configure/written-files.ts';
 import { temporaryFolder } from '../../support/temporary.ts';
 import { listFiles } from './folder.ts';
 

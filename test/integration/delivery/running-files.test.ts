@@ -269,5 +269,5 @@ test('an edit in the folder does not excuse the packages of Debian', async () =>
   await run('configure', '--for', 'compose');
   rmSync(join(folder, 'alerts/rules/rackwatch.yml.new'));
   await run('configure', '--for', 'compose');
-  expect(await look()).toEqual([PROMETHEUS]);
+  expect(await look()).toEqual(['Alertmanager and Prometheus run another configuration than rackwatch']);
 });

@@ -94,7 +94,7 @@ test.each(['1h', '08:00', '7d', 'end'])('the button %s accepts the fault, and an
 test('the overview announces work, shows it with its limits, and ends it', async () => {
   const { get, post } = await start();
   await post({ planned: 'everything', until: '7d' });
-  expect(await get('/')).toMatch(/Planned work on everything.*Each replica.*Alerts without a check.*End now/);
+  expect(await get('/')).toMatch(/Planned work on everything.*Each replica.*Your own alert rules.*End now/);
   await post({ planned: 'everything', revoke: '' });
   expect(await get('/')).not.toContain('Planned work on');
 });

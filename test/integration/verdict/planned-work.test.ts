@@ -11,6 +11,7 @@ const alertsIn = (metrics: string) =>
 
 test.each([
   ['instance-down', ['probes'], 'instance.infra.mail', 'instance.infra.ldap1'],
+  ['instance-down', ['probes'], 'project.infra', 'project.web'],
   ['member-dies', ['ceph', 'bmc'], 'server.langara', 'server.abydos'],
   ['bmc-silent', ['bmc'], 'server.abydos', 'server.langara'],
   ['router-daemon-dies', ['frr'], 'instance.infra.frr1', 'instance.infra.frr2'],

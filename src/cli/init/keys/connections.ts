@@ -1,4 +1,4 @@
-import { type Document, isAlias, isCollection, isMap, parseDocument, type YAMLMap } from 'yaml';
+import { type Document, isAlias, isCollection, isMap, parse, parseDocument, type YAMLMap } from 'yaml';
 import type { AccessConfig } from '../../../config/http-access.ts';
 import type { Config } from '../../../config/schema.ts';
 import type { InstanceRule } from '../../../protocols/lxd/instance-finder.ts';
@@ -100,7 +100,9 @@ export function editConnections(
 ): string {
   const document = parseDocument(text);
   const before = String(document);
-  for (const { keys, path } of connections) {
+  for (const { keys, path, source } of connections) {
+    // A source without this key uses the cluster's connection.
+    if (path.length === 3 && parse(text, { merge: true }).sources[source].lxd === undefined) continue;
     const node = findMap(document, path);
     for (const [key, value] of Object.entries(changesOf(keys))) {
       if (value === undefined) node.delete(key);

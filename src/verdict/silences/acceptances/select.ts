@@ -13,12 +13,13 @@ function firstMatches<F>(faults: readonly F[], tests: readonly ((fault: F) => bo
   return [];
 }
 
-/** Finds faults by the id or the display name of their thing. The case only matters if it tells them apart. */
+/** Finds faults by the id or the display name of their thing. The case, and the project of an instance, only matter if they tell them apart. */
 export const findByName = <F extends Named>(faults: readonly F[], word: string): readonly F[] =>
   firstMatches(faults, [
     ({ thing }) => thing === word,
     ({ name }) => name === word,
     ({ name, thing }) => equalsIgnoringCase(thing, word) || equalsIgnoringCase(name, word),
+    ({ name, thing }) => thing.startsWith('instance.') && equalsIgnoringCase(name.replace(/^[^/]*\//, ''), word),
   ]);
 
 /** What the operator has typed. */

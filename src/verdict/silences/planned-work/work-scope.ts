@@ -1,6 +1,6 @@
 import type { CheckInput } from '../../../checks/framework/check.ts';
 import { asConfirmed } from '../../../checks/framework/confirmation.ts';
-import type { DatedFinding } from '../../../checks/framework/finding.ts';
+import { type DatedFinding, labelSetsOf } from '../../../checks/framework/finding.ts';
 import { rememberedMembers } from '../../../checks/watching/silent-servers.ts';
 import { instanceName, instancesByName, knownInstances } from '../../../model/instances/index-of-instances.ts';
 import { membersByName } from '../../../model/members/index-of-members.ts';
@@ -68,19 +68,28 @@ export class WorkScope {
   /** @param name `PROJECT/NAME` */
   ofInstance(name: string): Work {
     const member = instancesByName(this.#facts).get(name)?.member;
-    return this.ofThing(thingId('instance', ...name.split('/'))) ?? this.#ofServer(member) ?? this.ofAllServers;
+    const keys = name.split('/');
+    const direct = this.ofThing(thingId('instance', ...keys)) ?? this.#ofProject(keys[0]);
+    return direct ?? this.#ofServer(member) ?? this.ofAllServers;
   }
 
   ofFinding(finding: DatedFinding): Work {
     const { keys, kind } = finding.subject;
     if (this.#byThing.has(EVERYTHING.thing) || isOutageOfAll(finding, this.#facts)) return this.ofAllServers;
     if (kind === 'instance' || kind === 'nic') return this.ofInstance(keys.slice(0, 2).join('/'));
+    const ofProject =
+      (kind === 'project' || kind === 'volume') && this.#ofProject(labelSetsOf(finding)[0]?.['project']);
+    if (ofProject) return ofProject;
     const serving = listServing(finding);
     return serving.length > 0 ? this.#ofInstances(serving) : (this.#ofGuest(finding) ?? this.#ofHost(finding));
   }
 
   #ofServer(name = ''): Work {
     return this.ofThing(thingId('server', name));
+  }
+
+  #ofProject(name = ''): Work {
+    return this.ofThing(thingId('project', name));
   }
 
   #ofInstances(names: readonly string[]): Work {

@@ -1,4 +1,5 @@
 import type { CheckInput } from '../../../checks/framework/check.ts';
+import { unique } from '../../../engine/lists.ts';
 import { instanceName } from '../../../model/instances/index-of-instances.ts';
 import { listServerNames } from '../../../model/members/server-names.ts';
 import { thingId } from '../../../model/things.ts';
@@ -7,7 +8,7 @@ import { timing } from '../../../model/timing.ts';
 import type { LastKnown } from '../../incidents/states/last-known.ts';
 import { parseEnd } from '../acceptances/until.ts';
 
-/** An instance, a server or everything. */
+/** An instance, a project, a server or everything. */
 export interface WorkScope {
   readonly thing: string;
   readonly name: string;
@@ -22,19 +23,25 @@ export const EVERYTHING: WorkScope = { thing: 'everything', name: 'everything' }
 
 /** The pages and the command show this with each announcement. */
 export const LIMITS_OF_WORK =
-  'Each replica with a separate state needs its own announcement. Alerts without a check, such as those on trends, are not held back.';
+  'Each replica with a separate state needs its own announcement. Your own alert rules are not held back.';
 
 export const scopeOfServer = (name: string): WorkScope => ({ thing: thingId('server', name), name });
+
+export const scopeOfProject = (name: string): WorkScope => ({
+  thing: thingId('project', name),
+  name: `project ${name}`,
+});
 
 export const scopeOfInstance = (instance: { readonly project: string; readonly name: string }): WorkScope => ({
   thing: instanceThing(instance).id,
   name: instanceName(instance),
 });
 
-/** The servers and instances that have a page. */
+/** The servers and instances that have a page, and their projects. */
 export const listScopes = (facts: CheckInput['facts'], { instances, servers }: LastKnown): readonly WorkScope[] => [
   ...listServerNames(facts, servers?.items).map(scopeOfServer),
   ...(instances?.items ?? []).map(scopeOfInstance),
+  ...unique((instances?.items ?? []).map(({ project }) => project)).map(scopeOfProject),
 ];
 
 /** @param name of the option, for errors @throws for an invalid, past or distant end */

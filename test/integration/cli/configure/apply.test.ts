@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { parseVariables } from '../../../../src/cli/check-as-service.ts';
 import { apply } from '../../../../src/cli/configure/apply.ts';
-import { configureDebian } from '../../../../src/cli/configure/debian.ts';
+import { configureDebian, packages } from '../../../../src/cli/configure/debian.ts';
 import type { Host } from '../../../../src/cli/host.ts';
 import { loadConfig } from '../../../../src/config/load.ts';
 import { insights } from '../../../../src/insights/index.ts';
@@ -24,10 +24,17 @@ function setUp() {
   for (const unit of ['prometheus', 'prometheus-alertmanager']) utimesSync(join(root, 'etc/default', unit), 0, 0);
   const startedAt = String(process.hrtime.bigint() / 1000n - 1_000_000n);
   const state = { stopped: '', reload: {}, changes: [] as string[] };
+  const loadedAtMs = new Map<string | undefined, number>();
   const report = () =>
     write(
       'run/rackwatch/reload.v1.json',
-      JSON.stringify({ release: version, count: state.changes.length, needsRestart: false, ...state.reload }),
+      JSON.stringify({
+        release: version,
+        count: state.changes.length,
+        loadedAtMs: loadedAtMs.get('rackwatch'),
+        needsRestart: false,
+        ...state.reload,
+      }),
     );
   report();
   const host: Host = {
@@ -37,18 +44,23 @@ function setUp() {
     async run(program, verb = '', ...args) {
       if (program === 'runuser') throw new Error('invalid URL hunter2');
       if (args.includes('ActiveState')) return args.at(-1) === state.stopped ? 'inactive' : 'active';
-      if (verb === 'kill' || verb === 'restart') state.changes.push(`${verb} ${args.at(-1)}`);
+      if (verb === 'kill' || verb === 'restart') {
+        state.changes.push(`${verb} ${args.at(-1)}`);
+        loadedAtMs.set(args.at(-1), performance.timeOrigin + performance.now());
+      }
       report();
       return startedAt;
     },
-    get: async (url) =>
-      `${url.includes('9090') ? 'prometheus' : 'alertmanager'}_config_last_reload_success_timestamp_seconds ${state.changes.length}`,
+    async get(url) {
+      const program = url.includes('9090') ? 'prometheus' : 'alertmanager';
+      return `${program}_config_last_reload_success_timestamp_seconds ${(loadedAtMs.get(packages[program]) ?? 0) / 1000}`;
+    },
   };
-  async function run(file = folder.file, difference: Partial<Host> = {}) {
+  async function run(file = folder.file, difference: Partial<Host> = {}, isDryRun = false) {
     const spy = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
     try {
       return {
-        isApplied: await apply(file, { ...host, ...difference }),
+        ...(await apply(file, { ...host, ...difference }, isDryRun)),
         output: spy.mock.calls.join(''),
         changes: state.changes,
       };
@@ -72,6 +84,27 @@ test.each(['this release', 'an earlier release'])(
     expect(output).not.toMatch(/docker|new-topic/);
   },
 );
+
+test('only the services whose files have changed are reloaded, also after an edit or an interrupted run', async () => {
+  const { file, folder, root, run, state, write } = setUp();
+  const reloaded = async (isDryRun = false) => (await run(file, {}, isDryRun)).services;
+  await run();
+  expect(await run()).toMatchObject({ files: [], services: [] });
+  writeFileSync(join(folder, 'secrets/ntfy'), 'https://192.0.2.1/new-topic');
+  expect([await reloaded(true), state.changes]).toEqual([['prometheus-alertmanager'], ALL_RELOADS]);
+  configureDebian(loadConfig(file, sources, insights), root, file);
+  expect([await reloaded(), await reloaded()]).toEqual([['prometheus-alertmanager'], []]);
+  write('etc/prometheus/rules/faults.yml', 'groups: []');
+  expect(await reloaded()).toEqual(['prometheus']);
+});
+
+test('the files of other setups are removed with their secrets, but not the dashboards', async () => {
+  const { file, folder, run } = setUp();
+  await runCommand('configure', '--config', file, '--for', 'compose');
+  await run();
+  const names = ['alerts', 'grafana', 'compose.yaml', 'dashboards/overview.json'];
+  expect(names.filter((name) => existsSync(join(folder, name)))).toEqual(['dashboards/overview.json']);
+});
 
 test('another configuration only gets its folder, until the packages are set up from it', async () => {
   const { readRoutes, root, run } = setUp();

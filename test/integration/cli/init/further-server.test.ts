@@ -10,6 +10,8 @@ import { discoverVswitches } from '../../../../src/cli/init/discover-vswitches.t
 import { systemLookups } from '../../../../src/cli/init/lookups.ts';
 import { renderConfig } from '../../../../src/cli/init/render.ts';
 import { parseSource, trySource } from '../../../../src/cli/init/try-source.ts';
+import { withClusterConnection } from '../../../../src/config/cluster-connection.ts';
+import type { Config } from '../../../../src/config/schema.ts';
 import { type DemoRack, startDemoRack } from '../../../../src/demo/index.ts';
 import { frrFacts } from '../../../../src/sources/frr/facts.ts';
 import { proposeRoles } from '../../../../src/sources/frr/propose-roles.ts';
@@ -126,7 +128,8 @@ test('routers get distinct names, all endpoints, and the roles that their data s
     newRouters: { routers: listNewRouters(routers, undefined), roles },
   } as never);
   expect(text).toContain('  # transit: AS 64500 announces a default route\n  # host: AS 64513 is a private AS\n');
-  expect(parse(text).sources.frr).toMatchObject({
+  expect(parse(text).sources.frr).not.toHaveProperty('lxd');
+  expect((withClusterConnection(parse(text)) as Config).sources['frr']).toMatchObject({
     lxd: { endpoints: members.map(({ url }) => url) },
     routers: [{ name: 'east-r1' }, { name: 'west-r1' }],
     roles: { transit: [64500], host: [64513] },

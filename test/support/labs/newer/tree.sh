@@ -5,7 +5,7 @@
 #   services13                   Debian 13 (unbound 1.22, NSD 4.12, HAProxy 3.0)
 #   minimal12 minimal13          Debian 12 and 13 with systemd, without Node but with its libraries, for the Debian package
 #   systemd13                    Debian 13 (systemd 257) with manual pages and shell completion
-#   bare12 bare13                minimal12 and minimal13 with sudo. apt can install the packages of the README without a network
+#   bare12 bare13                minimal12 and minimal13 with sudo. apt can install the packages of the README and Ansible without a network
 #   lintian12                    Debian 12 with lintian, whose modules could require an upgrade of the host's Perl
 #   incus7                       Debian 13 with backports (Incus 7.0.2)
 #   incus75                      the same with Incus of experimental (last tested: 7.5.1)
@@ -38,7 +38,7 @@ install_packages() {
 cache_monitoring() {
   mkdir -p "$root/var/cache/apt/kept/partial"
   echo 'Dir::Cache::Archives "kept";' >"$root/etc/apt/apt.conf.d/kept"
-  install_packages --download-only prometheus prometheus-alertmanager ca-certificates
+  install_packages --download-only prometheus prometheus-alertmanager ca-certificates ansible-core
 }
 
 add_suite() { echo "deb $mirror $1 main" >"$root/etc/apt/sources.list.d/$1.list"; }

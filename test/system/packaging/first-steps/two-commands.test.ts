@@ -99,6 +99,50 @@ describeLab(['lxd', 'monitoring host', 'debian package'], () => {
       });
     });
 
+    test('a second run restarts and sends nothing, and there are no files for other setups', async () => {
+      const readState = async () => [
+        await host.asRoot(
+          "journalctl --quiet -u rackwatch -u 'prometheus*' | grep -ciE 'started|reloaded|loading configuration'",
+        ),
+        await host.asRoot('find /etc/rackwatch /etc/prometheus -type f -printf "%p %C@\\n" | sort'),
+        (await host.readTopic(TOPIC)).filter(({ title }) => title === TITLE).length,
+      ];
+      const before = await readState();
+      expect((await host.run(START)).match(/^✓ \S+ is up to date$/gm)).toHaveLength(3);
+      expect(JSON.parse(await host.run(`${APPLY} --json 2>/dev/null`))).toEqual({
+        changed: false,
+        files: [],
+        services: [],
+      });
+      expect(await readState()).toEqual(before);
+      expect(before[1]).not.toMatch(/compose|rackwatch\/(alerts|grafana)|-ha\.yml|bmc-probe/);
+    });
+
+    test("the manual's play installs the manual's rule once, and its alert reaches the receiver", async () => {
+      const rule = adapt(block('yaml', /alert: ShopUsesMuchMemory/), {
+        '"shop"} > 2 * 2^30': '"default"} > 0',
+        '10m': '0s',
+      });
+      await host.asRoot(`apt-get install --yes --no-install-recommends ansible-core
+        mkdir -p rackwatch/rules.d; cp /etc/rackwatch/rackwatch.yaml rackwatch
+        echo 'monitoring ansible_connection=local' >hosts`);
+      writeFileSync(host.hostPath('/root/rackwatch/rules.d/memory.yml'), rule);
+      writeFileSync(host.hostPath('/root/play.yml'), block('yaml', /ansible\.builtin\.command/));
+      const play = async (options = '') =>
+        /changed=(\d+) .*failed=0/.exec(
+          await host.asRoot(`LC_ALL=C.UTF-8 ansible-playbook -i hosts ${options} play.yml </dev/null 2>&1 | cat`),
+        )?.[1];
+      expect([await play(), await play(), await play('--check')]).toEqual(['2', '0', '0']);
+      await until(async () => (await host.readTopic(TOPIC)).some(({ title }) => /uses .*B of memory/.test(title)), {
+        what: 'the notification of the rule',
+        timeoutMs: 180_000,
+      });
+      writeFileSync(host.hostPath('/etc/rackwatch/rules.d/memory.yml'), rule.replace('humanize1024', 'humanise'));
+      await expect(host.run(APPLY)).rejects.toThrow(/rules\.d\/memory\.yml: .*humanise/);
+      await host.asRoot('rm -r /etc/rackwatch/rules.d');
+      expect((await host.run(APPLY)).match(/^✓ \S+ has reloaded$/gm)).toEqual(['✓ prometheus has reloaded']);
+    });
+
     test('one command applies a new topic and a new delay, which are a fault until then', async () => {
       const readPids = () => host.asRoot('systemctl show -P MainPID rackwatch prometheus prometheus-alertmanager');
       const untilStatus = (isApplied: boolean) =>
@@ -139,7 +183,7 @@ describeLab(['lxd', 'monitoring host', 'debian package'], () => {
       await host.asRoot(`chmod 640 /etc/rackwatch/lxd.key
         sed -i -e 's/^listen: .*/listen: 0.0.0.0:9947/' -e 's|^links:|&\\n  prometheus: http://localhost:9090|' /etc/rackwatch/rackwatch.yaml`);
       expect((await host.run(APPLY)).match(/^[✓✗?].*/gm)).toEqual([
-        '✓ prometheus-alertmanager has reloaded',
+        '✓ prometheus-alertmanager is up to date',
         '✓ prometheus runs',
         '✓ rackwatch runs',
       ]);
@@ -189,7 +233,9 @@ describeLab(['lxd', 'monitoring host', 'debian package'], () => {
       await host.asRoot(`echo ARGS=--cluster.advertise-address=127.0.0.1:9094 >${file}
         systemctl restart prometheus-alertmanager`);
       await until(() => host.run('curl -fs 127.0.0.1:9093/-/ready'), { what: 'Alertmanager' });
-      expect(await host.run(START)).toMatch(/✓ rackwatch runs.*edited \/etc\/default.*port 9093 and 9094.*exit 1/s);
+      expect(await host.run(START)).toMatch(
+        /✓ rackwatch is up to date.*edited \/etc\/default.*port 9093 and 9094.*exit 1/s,
+      );
       expect(await host.run(`cat ${file}`)).toContain('advertise');
     });
 
