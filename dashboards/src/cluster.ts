@@ -2,6 +2,7 @@ import * as members from './cluster/current-state.ts';
 import * as health from './cluster/health.ts';
 import * as load from './cluster/load.ts';
 import * as nextFailure from './cluster/next-failure.ts';
+import * as room from './cluster/room.ts';
 import * as services from './cluster/services.ts';
 import * as pools from './cluster/storage-pools.ts';
 import { cephHealth, clusterState, instancesDown, stateByPart, transitPeers } from './kit/common-panels.ts';
@@ -35,6 +36,7 @@ export const cluster = defineDashboard({
     row('Impact of the next failure', line(9, [nextFailure.redundancy, 14], nextFailure.lossOfServer)),
     row('Busiest instances', line(8, load.topCpu, load.topTraffic)),
     faultRow(faults, line(7, alertTable(), members.operationsInProgress)),
+    collapsed('Room', line(3, room.memoryAfterLoss, room.cpusAfterLoss), line(6, room.servers), line(8, room.pools)),
     collapsed(
       'Storage pools and drives',
       line(8, pools.storagePools, pools.usage('Storage pools over time', pools.selected)),

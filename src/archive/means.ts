@@ -24,6 +24,8 @@ export interface Mean {
   readonly value: number;
   /** From the first minute without a value to the end of the last, counted from the start of the period. */
   readonly gap?: readonly [from: number, to: number] | undefined;
+  /** For the usage of an instance: the value times seconds, if a gap or a short period hides it. */
+  readonly amount?: number | undefined;
 }
 
 /** Undefined if all minutes are unknown. */

@@ -1,6 +1,6 @@
-import { delay } from '../engine/clock.ts';
 import { HOUR_MS, WEEK_MS } from '../engine/units.ts';
 import { isOfInstance, type Measure } from '../usage/measures.ts';
+import { ReadInTurns } from './in-turns.ts';
 import { type Grid, Means, periodOf } from './means.ts';
 import { type Placement, ServerSums } from './server-sums.ts';
 import type { Block, DecodedRow, SeriesId, ValueFiles } from './values.ts';
@@ -102,42 +102,13 @@ function* readSummary(files: ValueFiles, grid: Grid, placement: Placement): Gene
   return { grid, series, sums };
 }
 
-/** Tens of milliseconds of work: about two weeks of the reference cluster. */
-const VALUES_PER_TURN = 3e5;
-
-/** Reads a small summary at once. A large one continues between other work, because it would delay scrapes. */
-export class SummaryReader {
+/** Reads all stored values of a range, between other work if it is large. */
+export class SummaryReader extends ReadInTurns<Summary> {
   readonly grid: Grid;
-  /** Resolves after the last turn, even if the read has failed. */
-  readonly finished: Promise<void>;
-  #summary: Summary | undefined;
-  #error: unknown;
 
-  constructor(files: ValueFiles, grid: Grid, placement: Placement, valuesPerTurn = VALUES_PER_TURN) {
+  constructor(files: ValueFiles, grid: Grid, placement: Placement, valuesPerTurn?: number) {
+    super(readSummary(files, grid, placement), valuesPerTurn);
     this.grid = grid;
-    this.finished = this.#read(readSummary(files, grid, placement), valuesPerTurn);
-  }
-
-  /** Undefined until it is complete. @throws an error of the read, which must fail a page and not the process */
-  get summary(): Summary | undefined {
-    if (this.#error) throw this.#error;
-    return this.#summary;
-  }
-
-  async #read(blocks: Generator<number, Summary>, valuesPerTurn: number): Promise<void> {
-    try {
-      let count = 0;
-      let next = blocks.next();
-      for (; !next.done; next = blocks.next()) {
-        count += next.value;
-        if (count < valuesPerTurn) continue;
-        count = 0;
-        await delay(0);
-      }
-      this.#summary = next.value;
-    } catch (error) {
-      this.#error = error;
-    }
   }
 }
 

@@ -1,6 +1,6 @@
 import { MINUTE_MS } from '../engine/units.ts';
 import { renameKeys } from '../usage/usage.ts';
-import { lastDays, type Period, unite } from './calendar.ts';
+import { lastDays, overlapMs, type Period, unite } from './calendar.ts';
 import type { Journals } from './journals.ts';
 import {
   type Condition,
@@ -10,8 +10,10 @@ import {
   noTimes,
   type Subject,
   type Times,
+  toOpenRow,
   UptimeByDay,
   UptimeFile,
+  type UptimeRow,
 } from './uptime.ts';
 
 export const UPTIME_DAYS = 90;
@@ -96,6 +98,13 @@ export class UptimeRecorder {
   /** Includes the time that is not written yet. */
   read(period: Period): UptimeByDay {
     return this.#addOpenRow(this.#file.read(period));
+  }
+
+  /** Includes the time that is not written yet. */
+  rows(period: Period): readonly UptimeRow[] {
+    const row = this.#row;
+    const open = row && overlapMs(row, period) > 0 ? toOpenRow(row, row.times) : [];
+    return [...this.#file.rows(period), ...open];
   }
 
   /** The days that the pages show. The archive can have many more names, such as those of short-lived instances. */

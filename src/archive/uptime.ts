@@ -1,3 +1,4 @@
+import { sum } from '../engine/lists.ts';
 import { MINUTE_MS } from '../engine/units.ts';
 import { daysOf, overlapMs, type Period, unite } from './calendar.ts';
 import { tryAll } from './journal.ts';
@@ -15,9 +16,9 @@ export type Times = Record<Condition, number>;
 export const noTimes = (): Times => ({ up: 0, down: 0, planned: 0, stopped: 0 });
 
 export function sumTimes(all: readonly Readonly<Times>[]): Times {
-  const sum = noTimes();
-  for (const times of all) for (const condition of conditions) sum[condition] += times[condition];
-  return sum;
+  const total = noTimes();
+  for (const times of all) for (const condition of conditions) total[condition] += times[condition];
+  return total;
 }
 
 /** Rounded down to three decimals, so only a thing that was never down has 100. Undefined without data. */
@@ -88,16 +89,19 @@ export class UptimeByDay {
 
   /** The sum of all days, or of those from the index `first` to `last`. */
   of(subject: Subject, first?: number, last?: number): Times {
-    const sum = noTimes();
-    for (const [slot, condition] of conditions.entries()) sum[condition] = this.#sum(subject, slot, first, last);
-    return sum;
+    const total = noTimes();
+    for (const [slot, condition] of conditions.entries()) total[condition] = this.#sum(subject, slot, first, last);
+    return total;
   }
 
   /** The time since the first record in which the subject may have existed, and has no condition. */
   noDataMs(subject: Subject, nowMs: number): number {
-    const elapsedMs = this.days.reduce((sum, day) => sum + overlapMs(day, { fromMs: this.firstMs, toMs: nowMs }), 0);
+    const elapsedMs = this.days.reduce(
+      (total, day) => total + overlapMs(day, { fromMs: this.firstMs, toMs: nowMs }),
+      0,
+    );
     const absentMs = this.#sum(MONITORING, EXISTED) - this.#sum(subject, EXISTED);
-    const knownMs = listTimes(this.of(subject)).reduce((sum, ms) => sum + ms);
+    const knownMs = sum(listTimes(this.of(subject)));
     return Math.max(0, elapsedMs - absentMs - knownMs);
   }
 
@@ -115,6 +119,42 @@ interface Cells {
   /** The columns that were not up all the time, each with its times. */
   readonly others: readonly (readonly [column: number, ...times: number[]])[];
 }
+
+/** What one row tells about the instances. */
+export interface UptimeRow extends Period {
+  /** The time in which the cluster was read. Only one of the rows of a period has it. */
+  readonly readMs: number;
+  /** For the instances whose state was unknown in a part of that time. */
+  readonly unread: readonly (readonly [instance: string, ms: number])[];
+  upMsOf(instance: string): number;
+}
+
+const INSTANCE = keyOfSubject({ kind: 'instance', name: '' });
+
+function toUptimeRows({ names, rows }: Rows<Cells>, hasReadTime = true): readonly UptimeRow[] {
+  const columns = new Map(names.map((name, column) => [name, column]));
+  return rows.map(({ fromMs, others, toMs }) => {
+    const upMsOf = (key: string) => {
+      const column = columns.get(key);
+      const [, upMs = 0] = others.find((cell) => cell[0] === column) ?? [
+        column,
+        column === undefined ? 0 : toMs - fromMs,
+      ];
+      return upMs;
+    };
+    const readMs = upMsOf(keyOfSubject(MONITORING));
+    const unread: [string, number][] = [];
+    for (const [column, ...times] of others) {
+      const [name = '', ms] = [names[column], readMs - sum(times)];
+      if (times.length > 0 && ms > 0 && name.startsWith(INSTANCE)) unread.push([name.slice(INSTANCE.length), ms]);
+    }
+    return { fromMs, toMs, readMs: hasReadTime ? readMs : 0, unread, upMsOf: (name) => upMsOf(INSTANCE + name) };
+  });
+}
+
+/** @param times by the key of their subject */
+export const toOpenRow = (period: Period, times: ReadonlyMap<string, Readonly<Times>>): readonly UptimeRow[] =>
+  toUptimeRows({ names: [...times.keys()], rows: [{ ...period, ...encode(period, [...times.values()]) }] });
 
 /** Returns the rows in which the cluster was read. */
 function addRows(uptime: UptimeByDay, day: number, { names, rows }: Rows<Cells>, isWanted: (key: string) => boolean) {
@@ -178,6 +218,12 @@ export class UptimeFile {
     const monitoring = keyOfSubject(MONITORING);
     rows.get(this.#young)?.push([monitoring, times.get(monitoring) ?? noTimes()]);
     tryAll(rows, ([table, row]) => table.append(period, new Map(row), (columns) => encode(period, columns), kind));
+  }
+
+  rows(period: Period): readonly UptimeRow[] {
+    return [this.#lasting, this.#young].flatMap((table) =>
+      [...table.read(period, withoutOverlaps)].flatMap((group) => toUptimeRows(group, table === this.#lasting)),
+    );
   }
 
   /** @param keys of the wanted subjects. By default, all are read. */

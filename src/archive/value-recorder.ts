@@ -1,5 +1,5 @@
 import { HOUR_MS, MINUTE_MS } from '../engine/units.ts';
-import { graphedMeasures, isNamedAfterInstance, type Measure } from '../usage/measures.ts';
+import { graphedMeasures, isNamedAfterInstance, isOfInstance, type Measure } from '../usage/measures.ts';
 import { isInMemory, type RangeName, ranges, sumTraces, type Trace } from '../usage/ring.ts';
 import type { Usage } from '../usage/usage.ts';
 import { overlapMs, type Period } from './calendar.ts';
@@ -7,7 +7,7 @@ import type { Journals } from './journals.ts';
 import { type Grid, gridUntil, type Mean, Means, meanOf } from './means.ts';
 import { NO_SERVER, type Placement } from './server-sums.ts';
 import { type MeansBySeries, readInstanceMeans, type Summary, SummaryReader } from './summary.ts';
-import { fileOfSeries, type SeriesId, ValueFiles } from './values.ts';
+import { type Block, fileOfSeries, type SeriesId, ValueFiles } from './values.ts';
 
 const MAX_CACHED_THINGS = 64;
 const MAX_CACHED_PERIODS = 3;
@@ -36,6 +36,8 @@ function joinTraces(earlier: Trace, recent: Trace | undefined, firstStep: number
 
 /** Appends the means of `Usage` every hour, and joins both for graphs. */
 export class ValueRecorder {
+  /** Changes with the stored values. */
+  version = 0;
   readonly #files: ValueFiles;
   readonly #usage: Usage;
   readonly #write: (append: () => void) => void;
@@ -77,6 +79,7 @@ export class ValueRecorder {
     if (!period) return;
     const means = this.#openMeans();
     this.#open = undefined;
+    this.#usage.resetIncreases();
     this.invalidate();
     if (means.length > 0) this.#write(() => this.#files.append(period, means));
   }
@@ -86,7 +89,28 @@ export class ValueRecorder {
     if (this.#open) this.#files.append(this.#open, this.#openMeans(), 'draft');
   }
 
+  /** False in a process that only reads the archive. */
+  get isRecording(): boolean {
+    return this.#open !== undefined;
+  }
+
+  scan(period: Period): Iterable<Block> {
+    return this.#files.scan(period);
+  }
+
+  /** The usage of the instances in the minutes that are not written yet. @param nowMs ends the current minute early */
+  openBlock(nowMs: number): Pick<Block, 'series' | 'rows'> {
+    const open = this.#open;
+    if (!open) return { series: [], rows: [] };
+    const means = this.#openMeans(graphedMeasures.filter(isOfInstance), nowMs);
+    const values = Float32Array.from(means, ([, mean]) => mean?.value ?? Number.NaN);
+    const amounts = means.map(([, mean]) => mean?.amount ?? ((mean?.value ?? 0) * (open.toMs - open.fromMs)) / 1000);
+    const row = { fromMs: open.fromMs, toMs: Math.max(open.fromMs + 1, nowMs), values, amounts, gaps: undefined };
+    return { series: means.map(([series]) => series), rows: [row] };
+  }
+
   invalidate(): void {
+    this.version++;
     for (const cache of [this.#cache, this.#summaries, this.#periods]) cache.clear();
   }
 
@@ -119,7 +143,7 @@ export class ValueRecorder {
 
   /** Defined while `summarize` and `sum` have no values yet, because the range is still being read. */
   pendingRead(range: RangeName): Promise<void> | undefined {
-    return [...this.#summaries].find(([key, reader]) => key.startsWith(range) && !reader.summary)?.[1].finished;
+    return [...this.#summaries].find(([key, reader]) => key.startsWith(range) && !reader.isFinished)?.[1].finished;
   }
 
   /** The sum of the instances of a server. @param ids those of them that `Usage` has */
@@ -160,7 +184,7 @@ export class ValueRecorder {
     const key = `${range} ${placement.size > 0}`;
     if (this.#summaries.get(key)?.grid.fromMs !== grid.fromMs)
       this.#summaries.set(key, new SummaryReader(this.#files, grid, placement));
-    return this.#summaries.get(key)?.summary;
+    return this.#summaries.get(key)?.result;
   }
 
   #firstStepInMemory({ fromMs, stepMs }: Grid, nowMs: number): number {
@@ -185,10 +209,29 @@ export class ValueRecorder {
     return this.#cache.get(key)?.[measures.indexOf(measure)];
   }
 
-  #openMeans() {
-    return graphedMeasures.flatMap((measure) =>
-      [...this.#usage.ids(measure)].map((id) => [[measure, id], this.#openMean([measure, id])] as const),
+  #openMeans(measures = graphedMeasures, nowMs = Number.POSITIVE_INFINITY) {
+    return measures.flatMap((measure) =>
+      [...this.#usage.ids(measure)].map((id) => [[measure, id], this.#toStore([measure, id], nowMs)] as const),
     );
+  }
+
+  /** The mean of an instance's usage also tells the exact amount. */
+  #toStore([measure, id]: SeriesId, nowMs: number): Mean | undefined {
+    const open = this.#open;
+    const mean = this.#openMean([measure, id]);
+    const increase = this.#usage.increases.get(measure)?.get(id)?.amount;
+    if (!open || (increase === undefined && measure !== 'instanceMemory')) return mean;
+    const lengthMs = open.toMs - open.fromMs;
+    if (mean && !mean.gap && lengthMs === HOUR_MS && nowMs >= open.toMs)
+      return increase === undefined ? mean : { value: (1000 * increase) / lengthMs };
+    if (increase !== undefined && mean) return { ...mean, amount: increase };
+    // An instance can run for too short a time to get a rate.
+    if (increase) return { value: (1000 * increase) / lengthMs, gap: [0, lengthMs / MINUTE_MS], amount: increase };
+    if (!mean) return undefined;
+    const minutes = this.#usage.trace(measure, id, 'hour', open.toMs - 1)?.values.subarray(-lengthMs / MINUTE_MS) ?? [];
+    const unusedMs = Number.isFinite(minutes.at(-1)) ? Math.max(0, open.toMs - nowMs) : 0;
+    const knownMs = MINUTE_MS * [...minutes].filter(Number.isFinite).length - unusedMs;
+    return { ...mean, amount: (mean.value * knownMs) / 1000 };
   }
 
   #openMean([measure, id]: SeriesId): Mean | undefined {

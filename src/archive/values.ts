@@ -11,6 +11,7 @@ interface Cells {
   readonly values: string;
   /** By column. */
   readonly gaps?: Readonly<Record<number, Mean['gap']>>;
+  readonly amounts?: Readonly<Record<number, number>>;
 }
 
 const float = Buffer.alloc(4);
@@ -18,12 +19,18 @@ const float = Buffer.alloc(4);
 function encode(means: readonly (Mean | undefined)[]): Cells {
   const bytes = Buffer.alloc(3 * means.length);
   const gaps: [number, Mean['gap']][] = [];
+  const amounts: [number, number][] = [];
   for (const [column, mean] of means.entries()) {
     float.writeFloatBE(mean?.value ?? Number.NaN);
     bytes.writeUIntBE((float.readUInt32BE() + 0x80) >>> 8, 3 * column, 3);
     if (mean?.gap) gaps.push([column, mean.gap]);
+    if (mean?.amount !== undefined) amounts.push([column, Number(mean.amount.toPrecision(4))]);
   }
-  return { values: bytes.toString('base64'), ...(gaps.length > 0 && { gaps: Object.fromEntries(gaps) }) };
+  return {
+    values: bytes.toString('base64'),
+    ...(gaps.length > 0 && { gaps: Object.fromEntries(gaps) }),
+    ...(amounts.length > 0 && { amounts: Object.fromEntries(amounts) }),
+  };
 }
 
 function valueAt(bytes: Buffer, column: number): number {
@@ -68,6 +75,7 @@ function addRows(found: Map<string, Means | undefined>, { names, rows }: Rows<Ce
 export interface DecodedRow extends Period {
   readonly values: Float32Array;
   readonly gaps: Cells['gaps'];
+  readonly amounts: Cells['amounts'];
 }
 
 /** Rows of one file with the same columns. */
@@ -83,11 +91,11 @@ function decodeRows({ names: { length }, rows }: Rows<Cells>): readonly DecodedR
   const view = new DataView(bytes.buffer);
   const all = new Int32Array(rows.length * length);
   const decoded: DecodedRow[] = [];
-  for (const { fromMs, gaps, toMs, values } of rows) {
+  for (const { amounts, fromMs, gaps, toMs, values } of rows) {
     const start = decoded.length * length;
     bytes.write(values, 'base64');
     for (let column = 0; column < length; column++) all[start + column] = view.getInt32(3 * column) & ~0xff;
-    decoded.push({ fromMs, toMs, gaps, values: new Float32Array(all.buffer, 4 * start, length) });
+    decoded.push({ fromMs, toMs, gaps, amounts, values: new Float32Array(all.buffer, 4 * start, length) });
   }
   return decoded;
 }

@@ -112,6 +112,14 @@ const definitions = {
     optionNames: ['url', 'config', 'json'],
     argument: { name: 'WEEK', optional: true },
   },
+  usage: {
+    help: 'print how much CPU, memory, disk and network each instance or project has used',
+    extraHelp:
+      'It queries the running rackwatch. PERIOD is hour, day, week, month or year, which end now, or a calendar month such as 2026-12. The default is week.',
+    failureCondition: 'rackwatch does not respond, or there is no such period',
+    optionNames: ['url', 'config', 'by', 'csv', 'json'],
+    argument: { name: 'PERIOD', optional: true },
+  },
   accept: {
     help: 'accept (acknowledge) a known fault or missing objects, announce planned work, or list them',
     extraHelp:
@@ -162,7 +170,7 @@ export const commands: Readonly<Record<CommandName, Command>> = definitions;
 /** Every command once, the main ones first. */
 export const commandGroups: readonly { readonly title: string; readonly names: readonly CommandName[] }[] = [
   { title: 'Get started', names: ['demo', 'init', 'serve', 'doctor'] },
-  { title: 'Day to day', names: ['status', 'report', 'accept', 'preflight'] },
+  { title: 'Day to day', names: ['status', 'report', 'usage', 'accept', 'preflight'] },
   { title: 'Notifications and dashboards', names: ['configure', 'rehearse', 'rules'] },
   { title: 'Maintain the setup', names: ['check', 'trust', 'dump'] },
   { title: 'About rackwatch', names: ['help', 'manual', 'completion', 'version'] },

@@ -19,6 +19,12 @@ export const options = {
   strict: { help: 'treat warnings as errors' },
   source: { multiple: true, value: 'NAME', help: 'use only this source; can be repeated' },
   json: { help: 'print JSON' },
+  csv: { help: 'print CSV' },
+  by: {
+    value: 'KIND',
+    choices: ['instance', 'project'],
+    help: 'one row for each instance, which is the default, or each project',
+  },
   token: { value: 'TOKEN', help: 'LXD or Incus trust token; use - to read it from standard input' },
   endpoint: { value: 'URL', help: 'LXD or Incus server: https://HOST:PORT or unix:///PATH' },
   certificate: { value: 'FILE', help: 'client certificate that the server trusts' },

@@ -24,6 +24,7 @@ const loaders: Readonly<Record<CommandCall['name'], () => Promise<CommandHandler
   manual: async () => (await import('./manual.ts')).manual,
   preflight: async () => (await import('./preflight.ts')).preflight,
   rehearse: async () => (await import('./rehearse.ts')).rehearse,
+  usage: async () => (await import('./usage.ts')).usage,
   report: async () => (await import('./report.ts')).report,
   rules: async () => (await import('./rules.ts')).rules,
   status: async () => (await import('./status.ts')).status,

@@ -41,7 +41,7 @@ async function renderWithArchive(visit: () => Visit, view: View): Promise<Render
   const render = () => inTurn(() => renderPage(visit(), view));
   const first = await render();
   const current = visit();
-  const read = current.app.evaluator.records.archive.values.pendingRead(rangeOf(current));
+  const read = current.app.evaluator.records.archive.pendingRead(rangeOf(current));
   if (!read) return first;
   await waitAtMost(read, MAX_WAIT_FOR_ARCHIVE_MS);
   return render();

@@ -10,6 +10,7 @@ import { metricsRoute } from './metrics.ts';
 import { pageRoutes } from './pages.ts';
 import { logRefusals } from './refusal-log.ts';
 import { limitRequests, requestLimits } from './request-limits.ts';
+import { usageRoute } from './usage.ts';
 import { hasLogin, type WebConfig } from './web-config.ts';
 import { applyWebConfig } from './web-protection.ts';
 
@@ -42,6 +43,7 @@ export function buildServer(app: App, web?: WebConfig, isExposed = false): Fasti
   verdictRoute(server, app);
   eventsRoute(server, app);
   reportRoute(server, app);
+  usageRoute(server, app);
   preflightRoute(server, app);
   probeRoute(server, app);
   serviceDiscoveryRoute(server, app);

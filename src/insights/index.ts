@@ -13,6 +13,7 @@ import { memory } from './memory.ts';
 import { networks, ports } from './networks.ts';
 import { placement } from './placement.ts';
 import { redundancy } from './redundancy.ts';
+import { room } from './room.ts';
 import { routes } from './routes.ts';
 import { sensors } from './sensors.ts';
 import { survival } from './survival.ts';
@@ -35,6 +36,7 @@ export const insights: readonly AnyInsight[] = [
   links,
   usage,
   memory,
+  room,
   sensors,
   redundancy,
   survival,

@@ -7,6 +7,8 @@ import { MAX_LISTED } from '../verdict/history/incident-archive.ts';
 import type { Records } from '../verdict/records.ts';
 import { hasRecentSnapshot, type Report, type ReportedIncident, reportOf } from './report.ts';
 import { describeSpace } from './spaces.ts';
+import type { UsageRow } from './usage.ts';
+import { formatHours } from './usage-text.ts';
 import type { Week } from './weeks.ts';
 import {
   countInWords,
@@ -141,6 +143,8 @@ function listFigures(report: Report, outagesMs: readonly number[]): readonly Lin
     monitoredMs,
     energy,
   } = report;
+  const [largest, ...others] = report.largestUsers;
+  const nameOf = ({ name, project }: UsageRow) => inWordsOf(report, `${project}/${name}`);
   const diskCount = disks.healthy + disks.faulty;
   const figures = [
     uptimeFigure(report, 'probe'),
@@ -164,6 +168,11 @@ function listFigures(report: Report, outagesMs: readonly number[]): readonly Lin
       text: 'Healthy disks',
       value: `${disks.healthy} of ${diskCount}`,
       detail: disks.unknown > 0 ? `and ${disks.unknown} unknown` : '',
+    },
+    largest && {
+      text: 'Most CPU hours',
+      value: formatHours(largest.cpuHours ?? 0),
+      detail: nameOf(largest) + (others.length > 0 ? `, then ${enumerate(others.map(nameOf))}` : ''),
     },
     energy &&
       energy.measuredMs >= HOUR_MS && {

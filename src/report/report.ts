@@ -18,6 +18,7 @@ import { describeUnreadLayers } from '../verdict/text/headline.ts';
 import { type Expiry, listExpiries } from './expiries.ts';
 import { addGrowth, listOutlooks, listSpaces, type Outlook, type Space, type WithGrowth } from './spaces.ts';
 import { listTasks, type Task } from './todo.ts';
+import { type UsageRow, usageTableOf } from './usage.ts';
 import type { Week } from './weeks.ts';
 import { inWordsOf, titleOfSubject } from './words.ts';
 
@@ -64,6 +65,8 @@ export interface Report extends Period {
   readonly totalsBefore: Totals;
   /** Of the time in which all servers have reported their power. */
   readonly energy: { readonly wattHours: number; readonly measuredMs: number } | undefined;
+  /** The three instances with the most CPU hours. */
+  readonly largestUsers: readonly UsageRow[];
   /** The worst first. */
   readonly uptime: readonly ReportedUptime[];
   /** The first to be full comes first. */
@@ -82,7 +85,7 @@ export interface Report extends Period {
 
 const MAX_VOLUMES = 8;
 
-type Sources = Pick<Records, 'archive' | 'entries' | 'usage'>;
+type Sources = Pick<Records, 'archive' | 'entries' | 'lastKnown' | 'usage'>;
 
 /** All weeks of the archive fit. */
 const MAX_REPORTS = 64;
@@ -94,16 +97,19 @@ export function reportOf(records: Sources, result: LatestResult, week?: Week): R
   const shared = cache.get(result) ?? { present: readPresent(records, result), reports: new Map<string, Report>() };
   cache.set(result, shared);
   const id = week?.id ?? '';
-  const report = shared.reports.get(id) ?? createReport(records, shared.present, week);
+  const report = shared.reports.get(id) ?? createReport(records, result, shared.present, week);
   if (shared.reports.size < MAX_REPORTS) shared.reports.set(id, report);
   return report;
 }
 
-function createReport(records: Sources, present: Present, week: Week | undefined): Report {
+function createReport(records: Sources, { input }: LatestResult, present: Present, week: Week | undefined): Report {
   const { fromMs, toMs } = week ?? lastDays(7, present.atMs);
   const elapsed = { fromMs, toMs: Math.min(toMs, present.atMs + 1) };
+  const question = { period: { fromMs, toMs }, by: 'instance', valuesPerTurn: Number.POSITIVE_INFINITY } as const;
+  const users = usageTableOf(records, input, question)?.rows.filter(({ cpuHours }) => cpuHours) ?? [];
   return {
     ...present,
+    largestUsers: users.slice(0, 3),
     ...{ week, fromMs, toMs },
     ...readPast(records, { fromMs, toMs }, present),
     filling: addGrowth(records.archive, present.filling, elapsed),

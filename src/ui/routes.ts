@@ -8,6 +8,7 @@ import { network, networkSwitch, networks, router } from './pages/network.tsx';
 import { overview } from './pages/overview.tsx';
 import { probes } from './pages/probes.tsx';
 import { rack } from './pages/rack.tsx';
+import { room } from './pages/room.tsx';
 import { search } from './pages/search.tsx';
 import { server, servers } from './pages/servers.tsx';
 import { services } from './pages/services.tsx';
@@ -23,6 +24,7 @@ export const views = {
   '/servers/:name': server,
   '/instances': instances,
   '/instances/:project/:name': instance,
+  '/room': room,
   '/storage': storage,
   '/disks': disks,
   '/pools/:name': pool,

@@ -1,10 +1,10 @@
 import type { FactsView } from '../engine/insight.ts';
 import type { Snapshot } from '../engine/snapshot.ts';
-import { instanceName } from '../model/instances/index-of-instances.ts';
+import { instanceName, instancesByName } from '../model/instances/index-of-instances.ts';
 import { rootDisks } from '../model/instances/instance-disks.ts';
 import { instanceUsages, serverCpuTime } from '../model/instances/usage.ts';
 import { currentNodeFacts } from '../model/members/hosts.ts';
-import { withReserve } from '../model/storage/storage-pools.ts';
+import { spaceOfPool } from '../model/storage/storage-pools.ts';
 import { listVolumes } from '../model/storage/volumes.ts';
 import type { LxdFacts } from '../sources/lxd/facts.ts';
 import type { Measure } from './measures.ts';
@@ -25,10 +25,13 @@ export function readLxd(snapshot: Snapshot, recording: Recording, facts: FactsVi
       labels[1] ? byPair(labels) : byFirst(labels),
     );
   const { poolUse = [] } = snapshot.facts as Partial<LxdFacts>;
-  const pools = new Map(poolUse.map((pool) => [`${pool.name}/${pool.member}`, withReserve(facts, pool)]));
+  const spaces = new Map(
+    poolUse.map((pool) => [[pool.name, pool.member].filter(Boolean).join('/'), spaceOfPool(facts, pool)]),
+  );
   for (const [id, { total }] of ofPools('used_bytes'))
-    recording.gauge('poolUsed', id, pools.get(id)?.usedBytes ?? total);
-  recordGauges(recording, 'poolSize', ofPools('size_bytes'));
+    recording.gauge('poolUsed', id, spaces.get(id)?.usedBytes ?? total);
+  for (const [id, { total }] of ofPools('size_bytes'))
+    recording.gauge('poolSize', id, spaces.get(id)?.sizeBytes ?? total);
 }
 
 /** The values of node_exporter take precedence. */
@@ -50,8 +53,11 @@ function readInstances(snapshot: Snapshot, recording: Recording, facts: FactsVie
     const id = instanceName(reported);
     const { member, usage } = instanceUsages(facts).get(id) ?? {};
     if (!usage || member !== snapshot.target) continue;
+    const startedAtMs = 1000 * (instancesByName(facts).get(id)?.lastUsedAt ?? 0);
     const count = (measure: Measure, total: number | undefined) => {
-      if (total !== undefined) recording.counter(measure, id, { total, parts: 1 });
+      if (total === undefined) return;
+      recording.counter(measure, id, { total, parts: 1 });
+      recording.increase(measure, id, total, startedAtMs);
     };
     count('instanceCpu', usage.cpuSeconds);
     count('instanceReceive', usage.receivedBytes);

@@ -10,6 +10,8 @@ export interface Recording {
    * @param per a second counter, for a mean such as the time per operation
    */
   counter(measure: Measure, id: string, sum: Readonly<Sum>, per?: number): number;
+  /** Adds up a counter of an instance. @param startedAtMs when the counter began at 0 */
+  increase(measure: Measure, id: string, total: number, startedAtMs: number): void;
 }
 
 export function recordGauges(recording: Recording, measure: Measure, sums: ReadonlyMap<string, Sum>): void {

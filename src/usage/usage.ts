@@ -3,6 +3,7 @@ import type { Snapshot } from '../engine/snapshot.ts';
 import type { TargetView } from '../engine/target.ts';
 import { DAY_MS, HOUR_MS } from '../engine/units.ts';
 import { instanceName, knownInstances } from '../model/instances/index-of-instances.ts';
+import { Increase } from './increase.ts';
 import { hasGraph, isNamedAfterInstance, type Measure } from './measures.ts';
 import { recordHostMemories } from './read-host.ts';
 import { recordVolumes } from './read-lxd.ts';
@@ -29,6 +30,8 @@ const TOTALS = 'totals';
 export class Usage {
   /** Values before this time may be missing. */
   startedAtMs: number | undefined;
+  /** Of the counters of the instances. */
+  readonly increases = new Map<Measure, Map<string, Increase>>();
   readonly #series = new Map<Measure, Map<string, Series>>();
   /** By source and target. */
   #rounds = new Map<string, Round>();
@@ -54,7 +57,10 @@ export class Usage {
     recordVolumes(facts, derived);
     recordTotals(facts, this, derived);
     interruptRest(previous.get(TOTALS));
-    if (Math.abs(nowMs - this.#prunedAtMs) >= PRUNE_INTERVAL_MS) this.#prune(facts, nowMs);
+    if (Math.abs(nowMs - this.#prunedAtMs) >= PRUNE_INTERVAL_MS) {
+      this.#prune(facts, nowMs);
+      this.#pruneIncreases(nowMs);
+    }
   }
 
   /** Starts all rates anew, so that none is divided by a time that includes a step of the clock. */
@@ -98,8 +104,18 @@ export class Usage {
     return createdAtMs > (this.startedAtMs ?? atMs) + STARTUP_MS && atMs - createdAtMs < DAY_MS;
   }
 
+  increaseOf(measure: Measure, id: string): Increase {
+    const byId = this.increases.getOrInsertComputed(measure, () => new Map());
+    return byId.get(id) ?? byId.getOrInsert(Buffer.from(id).toString(), new Increase());
+  }
+
+  resetIncreases(): void {
+    for (const byId of this.increases.values()) for (const increase of byId.values()) increase.amount = 0;
+  }
+
   /** @param newNames of instances, by their old ones */
   rename(newNames: ReadonlyMap<string, string>): void {
+    for (const byId of this.increases.values()) renameKeys(byId, newNames);
     for (const [measure, byId] of this.#series)
       if (newNames.keys().some((name) => isNamedAfterInstance(measure, name))) renameKeys(byId, newNames);
   }
@@ -138,6 +154,7 @@ export class Usage {
     };
     return {
       gauge: (measure, id, value) => void (value !== undefined && open(measure, id).set(atMs, value)),
+      increase: (measure, id, total, startedAtMs) => this.increaseOf(measure, id).add({ atMs, total }, startedAtMs),
       counter(measure, id, { parts, total }, per) {
         const series = open(measure, id);
         series.count({ atMs, total, parts, per });
@@ -152,6 +169,12 @@ export class Usage {
     // A substring would keep the whole metrics text in memory.
     byId.set(Buffer.from(id).toString(), series);
     return series;
+  }
+
+  /** The archive has taken them by then. */
+  #pruneIncreases(nowMs: number): void {
+    for (const byId of this.increases.values())
+      for (const [id, { last }] of byId) if (nowMs - (last?.atMs ?? 0) > 2 * HOUR_MS) byId.delete(id);
   }
 
   /** Removes the values of deleted instances, and all that have been unknown for a day. */

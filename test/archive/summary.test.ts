@@ -29,21 +29,21 @@ test.each(['day', 'week', 'month', 'year'] as const)('tables have the same means
     hour % 7 === index ? undefined : { value: hour * hour + index, gap: hour % 5 === index ? [10, 45] : undefined },
   );
   const grid = gridUntil(ranges[range], START + 40.5 * HOUR_MS);
-  const means = new SummaryReader(files, grid, placement).summary?.series.of('instanceWrite');
+  const means = new SummaryReader(files, grid, placement).result?.series.of('instanceWrite');
   const ofGraphs = files.read(series, grid).map((one) => expect.closeTo(one?.mean ?? -1));
   expect(ids.map((id) => means?.get(id)?.mean)).toEqual(ofGraphs);
 });
 
 test('an hour that is stored twice counts once in a sum', () => {
   const files = write([0, 1, 1], () => ({ value: 10 }));
-  const { summary } = new SummaryReader(files, gridUntil(ranges.week, START + HOUR_MS), placement);
+  const { result: summary } = new SummaryReader(files, gridUntil(ranges.week, START + HOUR_MS), placement);
   expect(summary?.sums.of('instanceWrite', 'a')?.mean).toBe(30);
 });
 
 test('a large summary is read in turns, and has no values until it is complete', async () => {
   const files = write([0, 30], (hour) => ({ value: hour }));
   const reader = new SummaryReader(files, gridUntil(ranges.week, START + 30 * HOUR_MS), placement, 1);
-  expect(reader.summary).toBeUndefined();
+  expect(reader.result).toBeUndefined();
   await reader.finished;
-  expect(reader.summary?.sums.of('instanceWrite', 'a')?.mean).toBe(45);
+  expect(reader.result?.sums.of('instanceWrite', 'a')?.mean).toBe(45);
 });

@@ -6,6 +6,7 @@ import { views } from '../../dist/ui/routes.js';
 import { median } from './cost.mjs';
 import { exactCpuMsOf } from './process.mjs';
 import { scaled } from './short.mjs';
+import { measureUsageTable } from './usage.mjs';
 
 const MEMBERS = [3, scaled(30, 4)];
 const MAX_GROWTH = 12;
@@ -35,7 +36,7 @@ const examples = {
 const paths = [
   ...Object.keys(views).map((route) => examples[route] ?? route),
   ...['/?without=abydos', '/live', '/runbooks/README', '/assets/style.css'],
-  ...['/api/verdict', '/service-discovery/lxd', '/config', '/-/healthy', '/-/ready'],
+  ...['/api/verdict', '/api/usage', '/service-discovery/lxd', '/config', '/-/healthy', '/-/ready'],
 ];
 
 /**
@@ -60,6 +61,7 @@ export async function run(report) {
   } finally {
     for (const { stop } of monitors) await stop();
   }
+  await measureUsageTable(report);
 }
 
 /** Returns the arguments of `report` after the name. */

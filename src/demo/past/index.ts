@@ -35,23 +35,26 @@ export function simulatePast(state: RackState, { history, usage }: Records, fact
     })),
   );
   const files = new ValueFiles(journals);
-  for (const row of listRows(nowMs, series.length)) {
+  const rows = listRows(nowMs, series.length);
+  for (const row of rows) {
     const within = incidents.filter((incident) => overlapMs(incident, row) > 0);
     files.append(
       row,
       series.map(({ id, measure, valueIn }) => [
         [measure, id],
-        {
-          value: valueIn(row),
-          gap: minutesIn(
-            row,
-            within.find(({ lacks }) => lacks?.(measure, id)),
-          ),
-        },
+        meanIn(
+          row,
+          valueIn(row),
+          within.find(({ lacks }) => lacks?.(measure, id)),
+        ),
       ]),
     );
   }
-  writeUptime(new UptimeFile(journals), served, entries, nowMs);
+  const uptime = new UptimeFile(journals);
+  // The usage table needs to know that the older values are complete.
+  for (const day of daysOf({ fromMs: rows[0]?.fromMs ?? nowMs, toMs: lastDays(UPTIME_DAYS, nowMs).fromMs }))
+    uptime.append(day, new Map([[keyOfSubject(MONITORING), { ...noTimes(), up: day.toMs - day.fromMs }]]));
+  writeUptime(uptime, served, entries, nowMs);
   const day = { fromMs: nowMs - DAY_MS, toMs: nowMs };
   usage.restore((measure, id, current) => {
     const valueIn = pastOf(measure, id, current);
@@ -67,6 +70,15 @@ export function simulatePast(state: RackState, { history, usage }: Records, fact
   });
   // The next result appends them to the archive.
   history.restore({ atMs: state.clock.now(), entries: entries.toReversed(), spans: toSpans(incidents, nowMs) });
+}
+
+function meanIn(row: Period, value: number, incident: Period | undefined): Mean {
+  if (!incident) return { value };
+  return {
+    value,
+    gap: minutesIn(row, incident),
+    amount: (value * (row.toMs - row.fromMs - overlapMs(row, incident))) / 1000,
+  };
 }
 
 function minutesIn(row: Period, incident: Period | undefined): Mean['gap'] {

@@ -32,6 +32,7 @@ type Passed =
   | 'incidents'
   | 'filling'
   | 'largestVolumes'
+  | 'largestUsers'
   | 'energy'
   | 'disks';
 
@@ -62,6 +63,7 @@ export function toReportResponse(report: Report): ReportResponse {
     ...digest,
     week: report.week?.id,
     ...{ fromMs, toMs, atMs, monitoredMs, outageMs, incidents, filling, largestVolumes, energy, disks },
+    largestUsers: report.largestUsers,
     todo: report.todo.map(({ about, check, dueMs, when }, index) => ({
       ...(digest.todo[index] as Line),
       when,

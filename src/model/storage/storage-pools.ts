@@ -58,3 +58,20 @@ export function withReserve(facts: FactsView, pool: PoolUseFacts): PoolUse {
   const use = { ...rest, usedBytes: Math.round(spaceRatio * sizeBytes) };
   return pool.usedRatio > spaceRatio ? { ...use, spaceRatio } : { ...use, usedRatio: spaceRatio };
 }
+
+/** LXD and Incus report the size of a Ceph pool without regard to its quota. Undefined if the pool has no size. */
+export function spaceOfPool(
+  facts: FactsView,
+  use: PoolUseFacts,
+): Record<'usedBytes' | 'sizeBytes', number> | undefined {
+  const { sizeBytes, spaceRatio, usedRatio } = use;
+  if (!sizeBytes) return undefined;
+  const usedBytes = withReserve(facts, use).usedBytes ?? Math.round((spaceRatio ?? usedRatio) * sizeBytes);
+  const pool = knownList(facts, lxdFacts, 'pools')?.find(({ name }) => name === use.name);
+  const names = pool ? cephPoolsOf(facts, pool) : [];
+  const limited = (knownList(facts, cephFacts, 'pools') ?? []).filter(
+    ({ name, usedQuota }) => usedQuota !== undefined && names.includes(name),
+  );
+  const sizes = limited.map(({ availableBytes = sizeBytes }) => usedBytes + availableBytes);
+  return { usedBytes, sizeBytes: Math.min(sizeBytes, ...sizes) };
+}

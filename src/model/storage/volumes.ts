@@ -54,7 +54,7 @@ function customVolumes(facts: FactsView): Iterable<Volume> {
   const { ofDevices, ofMounts } = attachedVolumes(facts);
   const byId = new Map<string, Volume>();
   for (const volume of [...ofDevices, ...currentList(facts, lxdFacts, 'volumeUse'), ...ofMounts]) {
-    const id = [volume.project, volume.pool, volume.name, volume.member].filter(Boolean).join('/');
+    const id = idOf(volume);
     byId.set(id, {
       ...volume,
       id,
@@ -66,6 +66,39 @@ function customVolumes(facts: FactsView): Iterable<Volume> {
   return byId.values();
 }
 
+const idOf = ({ member, name, pool, project }: AttachmentFacts['volume']): string =>
+  [project, pool, name, member].filter(Boolean).join('/');
+
+/** A root disk or a custom volume of an instance. Its usage may be unknown. */
+export interface InstanceVolume extends Pick<Volume, 'id' | 'kind' | 'name' | 'pool'> {
+  /** Undefined for a block volume. */
+  readonly path: string | undefined;
+  readonly volume: Volume | undefined;
+}
+
+/** By `PROJECT/NAME`, the root disk first. */
+export const volumesByInstance = oncePerView((facts): ReadonlyMap<string, readonly InstanceVolume[]> => {
+  const volumes = new Map(listVolumes(facts).map((volume) => [volume.id, volume]));
+  const shared = new Set(knownList(facts, lxdFacts, 'pools')?.flatMap(({ name, shared }) => (shared ? name : [])));
+  const all = new Map<string, InstanceVolume[]>();
+  for (const [id, { pools }] of instancesByName(facts))
+    all.set(id, [{ id, kind: 'root', name: 'root', pool: pools?.[0], path: '/', volume: volumes.get(id) }]);
+  for (const { instance, path, volume: key } of currentList(facts, lxdFacts, 'attachments')) {
+    const id = idOf(shared.has(key.pool) ? { ...key, member: '' } : key);
+    all.get(instance)?.push({ id, kind: 'custom', name: key.name, pool: key.pool, path, volume: volumes.get(id) });
+  }
+  return all;
+});
+
+/** The instances to which each custom volume is attached, by the id of the volume. */
+export const instancesByVolume = oncePerView((facts): ReadonlyMap<string, readonly string[]> => {
+  const instances = new Map<string, string[]>();
+  for (const [instance, volumes] of volumesByInstance(facts))
+    for (const { id, kind } of volumes) if (kind === 'custom') instances.getOrInsert(id, []).push(instance);
+  return instances;
+});
+
+type AttachmentFacts = LxdFacts['attachments'][number];
 type VolumeUse = LxdFacts['volumeUse'][number];
 
 /**

@@ -55,6 +55,7 @@ export interface ProjectUseFacts {
   readonly resource: string;
   /** Usage of the resource divided by the project's limit. */
   readonly usedRatio: number;
+  readonly limit: number;
 }
 
 export interface SnapshotDeadlineFacts {

@@ -70,7 +70,9 @@ export function Filter({
 }) {
   const visit = useVisit();
   const { path, query } = visit;
-  const kept = [...query].filter(([name]) => name.endsWith('sort') || ['range', 'show', 'at', 'by'].includes(name));
+  const kept = [...query].filter(
+    ([name]) => name.endsWith('sort') || ['range', 'month', 'group', 'show', 'at', 'by'].includes(name),
+  );
   return (
     <form class="filter" action={relativeTo(visit, path)} aria-label="Filter" data-filter>
       <input type="search" name="q" id="filter" value={query.get('q') ?? ''} placeholder={hint} aria-label={hint} />

@@ -20,11 +20,12 @@ import { Chart, Charts, diskLines, trafficLines } from '../components/chart.tsx'
 import { Events } from '../components/events.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Filter, Heading, Ranges } from '../components/heading.tsx';
+import { InstanceTabs } from '../components/instance-tabs.tsx';
 import { Paths } from '../components/path.tsx';
 import { PlannedWork, PlanWork } from '../components/planned-work.tsx';
 import { type Column, searchWords, Table } from '../components/table.tsx';
 import { Uptime, uptimeColumns } from '../components/uptime.tsx';
-import { lastSeen, type Page, projectNote, serverNote, type View } from '../context.ts';
+import { lastSeen, type Page, projectNote, rangeOf, serverNote, type View } from '../context.ts';
 import { copyColumns, describeCopiesOf } from '../tables/copies.tsx';
 import { Exceptions } from '../tables/exceptions.tsx';
 import {
@@ -38,7 +39,9 @@ import {
   listInstances,
 } from '../tables/instances.tsx';
 import { programRows, serviceColumns } from '../tables/services.tsx';
-import { changeQuery, urlOf } from '../urls.ts';
+import { InstanceDisks } from '../tables/spaces.tsx';
+import { urlOf } from '../urls.ts';
+import { usage } from './usage.tsx';
 
 function upkeepColumns(page: Page, rows: readonly InstanceRow[]): readonly Column<InstanceRow>[] {
   const { name, state } = instanceColumns(page);
@@ -49,6 +52,8 @@ function upkeepColumns(page: Page, rows: readonly InstanceRow[]): readonly Colum
 }
 
 export const instances: View = (page) => {
+  const show = page.query.get('show');
+  if (show === 'usage' || (show !== 'uptime' && rangeOf(page) !== 'hour')) return usage(page);
   const all = listInstances(page);
   const [projects, members] = [new Set<string>(), new Set<string>()];
   for (const instance of all) {
@@ -56,7 +61,7 @@ export const instances: View = (page) => {
     members.add(instance.member);
   }
   const [project, member] = [page.query.get('project'), page.query.get('server')];
-  const [words, showsUptime] = [searchWords(page), page.query.get('show') === 'uptime'];
+  const [words, showsUptime] = [searchWords(page), show === 'uptime'];
   const rows = instanceRows(
     page,
     (one) => (!project || one.project === project) && (!member || one.member === member) && hasWords(one, words),
@@ -73,15 +78,7 @@ export const instances: View = (page) => {
     <>
       <Heading title="Instances" note={all.length === 0 ? undefined : count}>
         <Filter hint="Name or address" selections={selections.filter(({ values }) => values.length > 1)} />
-        <div class="choice">
-          <Link to={changeQuery(page, { show: undefined })} aria-current={showsUptime ? undefined : 'true'}>
-            Usage
-          </Link>
-          <Link to={changeQuery(page, { show: 'uptime' })} aria-current={showsUptime ? 'true' : undefined}>
-            Uptime and snapshots
-          </Link>
-        </div>
-        {!showsUptime && <Ranges />}
+        <InstanceTabs current={showsUptime ? 'uptime' : 'now'} />
         {project && projects.has(project) && <PlanWork on={scopeOfProject(project)} />}
       </Heading>
       {project && <PlannedWork of={[scopeOfProject(project)]} />}
@@ -128,7 +125,7 @@ function describeInstance(page: Page, instance: InstanceFacts) {
   ];
 }
 
-function instanceCharts({ facts, usage }: Page, instance: InstanceFacts) {
+function instanceCharts({ facts, usage: values }: Page, instance: InstanceFacts) {
   const { cpuLimit } = instance;
   const memoryLimitBytes = usableMemory(facts, instance);
   const id = instanceName(instance);
@@ -149,7 +146,7 @@ function instanceCharts({ facts, usage }: Page, instance: InstanceFacts) {
       <Chart title="Network" lines={trafficLines('instance', id)} />
       <Chart title="Disk" lines={diskLines(id)} />
       <Chart title="Disk latency" lines={[['instanceLatency', id]]} />
-      <Chart title="Root disk" lines={[['volumeUsed', id]]} limit={usage.now('instanceDiskSize', id)} />
+      <Chart title="Root disk" lines={[['volumeUsed', id]]} limit={values.now('instanceDiskSize', id)} />
     </Charts>
   );
 }
@@ -192,6 +189,7 @@ export const instance: View = (page) => {
       <Events of={instanceThing(found)} />
       <Paths title="Path to the internet" paths={isExpired ? [] : pathsToInternet(facts, found, faults)} />
       <Paths title="Path to the disks" paths={isExpired ? [] : pathsToDisks(facts, found, faults)} />
+      <InstanceDisks of={instanceName(found)} />
       <Uptime of={{ kind: 'instance', name: instanceName(found) }} />
       {instanceCharts(page, found)}
       <Table id="programs" title="Programs" rows={programs} columns={serviceColumns(page)} />

@@ -1,6 +1,7 @@
 import { plural } from '../../checks/framework/finding.ts';
 import { faults } from '../../checks/index.ts';
 import { instanceName } from '../../model/instances/index-of-instances.ts';
+import { listVolumes } from '../../model/storage/volumes.ts';
 import { thingOf } from '../../model/things.ts';
 import { sessionThing } from '../../model/things-of-facts.ts';
 import { inWordsOf } from '../../report/words.ts';
@@ -77,6 +78,13 @@ const listStorage = (page: Page): readonly Match[] => [
     url: urlOf('ceph-pools', id),
     status,
   })),
+  ...listVolumes(page.facts)
+    .filter(({ kind }) => kind === 'custom')
+    .map(({ name, pool, project }) => ({
+      kind: `volume in ${pool}`,
+      name: `${project}/${name}`,
+      url: `${withQuery('storage', { q: `${project}/${name}` })}#volumes`,
+    })),
   ...osdRows(page).map(({ id, status }) => ({ kind: 'OSD', name: `osd.${id}`, url: urlOf('osds', id), status })),
   ...driveRows(page).map((row) => ({
     kind: `disk in ${row.member}`,

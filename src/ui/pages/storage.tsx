@@ -20,6 +20,7 @@ import { InstancesOf } from '../tables/instances.tsx';
 import { ItemTable } from '../tables/items.tsx';
 import { describeBases, describeForecast, forecastColumn, LargestVolumes } from '../tables/spaces.tsx';
 import {
+  type CephPoolRow,
   cephPoolColumns,
   cephPoolRows,
   describeCopies,
@@ -40,6 +41,8 @@ export const storage: View = (page) => {
   const size = page.usage.now('osdSize', WHOLE);
   const outlooks = listOutlooks(page.records.archive, listPoolSpaces(page.usage, 'pool'), page.atMs);
   const fullIn = forecastColumn(page, ({ ids }: PoolRow) => outlooks.find(({ id }) => ids.includes(id)));
+  const ofCeph = listOutlooks(page.records.archive, listPoolSpaces(page.usage, 'cephPool'), page.atMs);
+  const cephFullIn = forecastColumn(page, (row: CephPoolRow) => ofCeph.find(({ id }) => id === row.id));
   const isUnread = isUnknownList(page.facts, lxdFacts, 'pools');
   const body = (
     <>
@@ -84,7 +87,7 @@ export const storage: View = (page) => {
         id="ceph-pools"
         title="Ceph pools"
         rows={cephPoolRows(page)}
-        columns={cephPoolColumns(page)}
+        columns={cephPoolColumns(page).toSpliced(5, 0, cephFullIn)}
         textOf={({ id }) => id}
       />
       <Table

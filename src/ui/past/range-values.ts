@@ -1,12 +1,16 @@
 import { NO_SERVER } from '../../archive/server-sums.ts';
+import { sumNames, type UsageSums } from '../../archive/usage-sums.ts';
 import { isRunning } from '../../model/cluster-view.ts';
 import { instanceName, instancesByName } from '../../model/instances/index-of-instances.ts';
+import { meanOfInstance } from '../../report/usage.ts';
+import { periodOfRange } from '../../report/usage-periods.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
 import { hasGraph, type Measure } from '../../usage/measures.ts';
 import { ranges, sumTraces, type Trace } from '../../usage/ring.ts';
 import { type Page, rangeLabels, rangeOf } from '../context.ts';
 
 const lastKnownByPage = new WeakMap<Page, ReadonlyMap<string, InstanceFacts>>();
+const sumsByPage = new WeakMap<Page, UsageSums | undefined>();
 const hostedByPage = new WeakMap<Page, ReadonlyMap<string, readonly InstanceFacts[]>>();
 
 /** The last known instances stand in while the list cannot be read. */
@@ -25,7 +29,7 @@ interface TableValues {
   trace(id: string): Trace | undefined;
 }
 
-/** Tables show the present with the default range, and the mean of the known time with a longer one. */
+/** Tables show the present with the default range, and a mean with a longer one. A stopped instance counts as zero. */
 export function tableValues(page: Page, measure: Measure): TableValues {
   const { atMs, records, usage } = page;
   const range = rangeOf(page);
@@ -34,7 +38,11 @@ export function tableValues(page: Page, measure: Measure): TableValues {
   const subtitle = `${rangeLabels[range]} mean`;
   const scope = { range, nowMs: atMs, placement: instancesById(page) };
   const meansOf = (id: string) => records.archive.values.summarize([measure, id], scope);
-  return { subtitle, value: (id) => meansOf(id)?.mean, trace: (id) => meansOf(id)?.toTrace() };
+  const traceOf = (id: string) => meansOf(id)?.toTrace();
+  const name = sumNames.find((sum) => sum === measure);
+  if (!name) return { subtitle, value: (id) => meansOf(id)?.mean, trace: traceOf };
+  const sums = sumsByPage.getOrInsertComputed(page, () => records.archive.usage.read(periodOfRange(range, atMs), atMs));
+  return { subtitle, value: (id) => sums && meanOfInstance(sums, id, name), trace: traceOf };
 }
 
 /** The sum of the instances that are now on a server. Without a server, that of all, including deleted ones. */

@@ -1,4 +1,5 @@
-import { listVolumes } from '../../model/storage/volumes.ts';
+import { instancesByName } from '../../model/instances/index-of-instances.ts';
+import { type InstanceVolume, instancesByVolume, listVolumes, volumesByInstance } from '../../model/storage/volumes.ts';
 import {
   addGrowth,
   listOutlooks,
@@ -9,11 +10,11 @@ import {
 } from '../../report/spaces.ts';
 import { NOTICE_MS } from '../../report/todo.ts';
 import { describeBasis, describeOutlook, formatDate, formatGrowth, formatTimeLeft } from '../../report/words.ts';
-import { State, Unknown } from '../components/basics.tsx';
+import { joined, Link, State, showValue, Unknown } from '../components/basics.tsx';
 import { nameColumn, shareColumn } from '../components/columns.tsx';
 import { type Column, Table } from '../components/table.tsx';
 import { type Page, projectNote, serverNote, usePage } from '../context.ts';
-import { urlOfThing } from '../urls.ts';
+import { instanceUrl, urlOf, urlOfThing } from '../urls.ts';
 
 const kindWords = {
   pool: 'pool',
@@ -88,6 +89,50 @@ export function describeForecast({ atMs, records: { archive } }: Page, spaces: r
   return first && `${first.forecast && spaces.length > 1 ? `on ${first.member} ` : ''}${describeOutlook(first, atMs)}`;
 }
 
+function usersColumn(page: Page): Column<Row> {
+  const usersOf = ({ id }: Row) =>
+    (instancesByVolume(page.facts).get(id) ?? []).flatMap((name) => instancesByName(page.facts).get(name) ?? []);
+  const link = (instance: { readonly project: string; readonly name: string }) => (
+    <Link to={instanceUrl(instance)}>{instance.name}</Link>
+  );
+  return {
+    title: 'Attached to',
+    kind: 'text',
+    value: (row) => usersOf(row)[0]?.name,
+    cell: (row) => joined(usersOf(row).map(link), ', '),
+  };
+}
+
+const diskColumns: readonly Column<InstanceVolume & { readonly reason?: undefined }>[] = [
+  {
+    title: 'Name',
+    value: ({ name }) => name,
+    cell: ({ name, path }) => [name, <span class="soft"> {path ?? 'block device'}</span>],
+  },
+  {
+    title: 'Pool',
+    kind: 'text',
+    value: ({ pool }) => pool,
+    cell: ({ pool }) => pool && <Link to={urlOf('pools', pool)}>{pool}</Link>,
+  },
+  shareColumn(
+    'Used',
+    ({ volume }) => ({ used: volume?.usedBytes, size: volume?.sizeBytes, isUpperBound: volume?.isUpperBound }),
+    { showsBytes: true },
+  ),
+  {
+    title: 'Size',
+    kind: 'number',
+    value: ({ volume }) => volume?.sizeBytes,
+    cell: ({ volume }) => showValue('bytes', volume?.sizeBytes, 'no limit'),
+  },
+];
+
+/** @param of `PROJECT/NAME` */
+export const InstanceDisks = ({ of }: { readonly of: string }) => (
+  <Table id="disks" title="Disks" rows={volumesByInstance(usePage().facts).get(of) ?? []} columns={diskColumns} />
+);
+
 const MAX_VOLUMES = 100;
 
 export function LargestVolumes({ that }: { readonly that: (volume: Space) => boolean }) {
@@ -95,6 +140,12 @@ export function LargestVolumes({ that }: { readonly that: (volume: Space) => boo
   const volumes = listVolumes(page.facts).filter(that).slice(0, MAX_VOLUMES);
   const rows = addGrowth(page.records.archive, volumes, { toMs: page.atMs });
   return (
-    <Table id="volumes" title="Largest volumes" rows={rows} columns={Object.values(spaceColumns(page))} pageSize={8} />
+    <Table
+      id="volumes"
+      title="Largest volumes"
+      rows={rows}
+      columns={[...Object.values(spaceColumns(page)), usersColumn(page)]}
+      pageSize={8}
+    />
   );
 }

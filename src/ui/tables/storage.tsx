@@ -133,7 +133,12 @@ export const describeCopies = (pool: CephPoolFacts): string | undefined =>
 export const cephPoolColumns = (page: Page): readonly Column<CephPoolRow>[] => [
   nameColumn(({ facts, id }) => ({ name: id, note: facts.deviceClass, url: urlOf('ceph-pools', id) })),
   stateColumn(({ status }) => status),
-  bytesColumn('Stored', ({ facts }) => facts.storedBytes, false),
+  shareColumn('Used', ({ facts: { availableBytes, storedBytes }, status }) => ({
+    used: storedBytes,
+    size: storedBytes === undefined || availableBytes === undefined ? undefined : storedBytes + availableBytes,
+    look: warningOf(status),
+  })),
+  bytesColumn('Stored', ({ facts }) => facts.storedBytes),
   bytesColumn('Free', ({ facts }) => facts.availableBytes),
   graphColumn(page, 'Operations', 'cephPoolOperations', { isExtra: true }),
   usageColumn(page, 'Read', ['cephPoolRead'], { isExtra: true }),

@@ -78,12 +78,14 @@ export function nextActiveAlerts(
     const alert = { ...series, ...nextInhibition(findInhibition(series), last, step.elapsedMs), pendingMs };
     const phase = nextPhase(alert, last, isResolving(key), step);
     const texts = phase === 'firing' ? nextTexts(last, () => describe(series), step) : { textsAgeMs: 0 };
-    // Other labels would be a new alert for Alertmanager.
-    const { labels } = last?.phase === 'firing' ? last : series;
-    active.set(key, { ...alert, labels, phase, ...texts });
+    active.set(key, { ...alert, labels: nextLabels(series, last), phase, ...texts });
   }
   return active;
 }
+
+/** Only the project of a service can differ. Once it fires, other labels would be a new alert for Alertmanager. */
+const nextLabels = ({ labels }: AlertSeries, last: ActiveAlert | undefined): AlertSeries['labels'] =>
+  last && (last.phase === 'firing' || !labels['project']) ? last.labels : labels;
 
 function nextPhase(
   alert: Omit<ActiveAlert, 'phase' | 'textsAgeMs'>,

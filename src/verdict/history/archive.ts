@@ -1,14 +1,17 @@
 import type { Logger } from 'pino';
+import { loadCounters, saveCounters } from '../../archive/counter-file.ts';
 import { disk } from '../../archive/disk.ts';
 import { InstanceRegister } from '../../archive/instance-register.ts';
 import { tryAll } from '../../archive/journal.ts';
 import { Journals } from '../../archive/journals.ts';
 import type { Renames } from '../../archive/renames.ts';
 import { UptimeRecorder } from '../../archive/uptime-recorder.ts';
+import { UsageReader } from '../../archive/usage-reader.ts';
 import { ValueRecorder } from '../../archive/value-recorder.ts';
 import { MINUTE_MS } from '../../engine/units.ts';
 import { instanceName } from '../../model/instances/index-of-instances.ts';
 import type { InstanceFacts } from '../../sources/lxd/facts.ts';
+import type { RangeName } from '../../usage/ring.ts';
 import type { Usage } from '../../usage/usage.ts';
 import { FileFailures } from '../store/stored-file.ts';
 import { IncidentArchive } from './incident-archive.ts';
@@ -22,6 +25,7 @@ const CHECKPOINT_MS = 5 * MINUTE_MS;
 export class Archive {
   readonly values: ValueRecorder;
   readonly uptime: UptimeRecorder;
+  readonly usage: UsageReader;
   readonly incidents: IncidentArchive;
   readonly failures: FileFailures;
   readonly #journals: Journals;
@@ -44,6 +48,8 @@ export class Archive {
     this.#usage = usage;
     this.values = new ValueRecorder(this.#journals, usage, this.isYoung, this.#writerOf('values'));
     this.uptime = new UptimeRecorder(this.#journals, this.isYoung, this.#writerOf('uptime'));
+    const { uptime, values } = this;
+    this.usage = new UsageReader({ journals: this.#journals, values, uptime, write: this.#writerOf('usage') });
     this.incidents = new IncidentArchive(this.#journals, this.#writerOf('incidents'));
   }
 
@@ -53,6 +59,12 @@ export class Archive {
     if (this.#startedAtMs === undefined) this.#register.load();
     return this.#register.isYoung(name);
   };
+
+  /** Defined while a page lacks values, because a long range is still being read. */
+  pendingRead(range: RangeName): Promise<unknown> | undefined {
+    const reads = [this.values.pendingRead(range), this.usage.pendingRead].filter((read) => read !== undefined);
+    return reads.length > 0 ? Promise.all(reads) : undefined;
+  }
 
   get renames(): Renames {
     return this.#journals.renames;
@@ -122,11 +134,13 @@ export class Archive {
       this.uptime.draft();
       tryAll(this.#journals.all, (journal) => journal.checkpoint());
       this.#register.save();
+      saveCounters(this.#journals.lasting.folders, this.#usage);
     });
   }
 
   #recover(): void {
     tryAll(this.#journals.all, (journal) => journal.recover());
+    loadCounters(this.#journals.lasting.folders, this.#usage);
     this.#invalidate();
   }
 

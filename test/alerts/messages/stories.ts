@@ -93,7 +93,7 @@ const stories: readonly Story[] = [
   {
     name: 'an outage goes on while rackwatch is absent, and its alerts stay explained', setup: ceph,
     events: [...during(0, 1000, 'quorum-lost'), ...absent(120, 840)],
-    mails: [[0, `critical ${QUORUM}`], [300, 'critical RackwatchDown'], [1140, 'ended RackwatchDown'], [1000, `resolved ${QUORUM}`]],
+    mails: [[0, `critical ${QUORUM}`], [300, 'critical RackwatchDown'], [1000, `resolved ${QUORUM}`], [1140, 'ended RackwatchDown']],
   },
   {
     name: 'a repair while rackwatch is absent is resolved after its start', setup: ceph,

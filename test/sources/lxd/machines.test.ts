@@ -28,6 +28,7 @@ async function read(metrics: string) {
   readLxd(
     views.find(({ target }) => target === 'm1')?.snapshot as Snapshot,
     {
+      increase: () => undefined,
       gauge: (measure, _, value) => Object.assign(values, { [measure]: value }),
       counter(measure, _, { total }) {
         values[measure] = total;

@@ -16,7 +16,7 @@ const gauges = {
     labels,
   }),
   availableBytes: gauge('rackwatch_ceph_pool_available_bytes', {
-    help: 'User data that can still be written to a pool before the first of its OSDs is full.',
+    help: 'User data that can still be written to a pool before its quota is reached, or the first of its OSDs is full.',
     labels,
   }),
   usedRatio: gauge('rackwatch_ceph_pool_used_ratio', {
@@ -70,7 +70,7 @@ export const pools: CephCollector = {
     const writes = cluster.pools.flatMap((pool) => pool.writes ?? []);
     return {
       completedWrites: writes.length > 0 ? writes.reduce((sum, count) => sum + count) : undefined,
-      pools: cluster.pools.map((pool) => {
+      pools: cluster.pools.map(withinQuota).map((pool) => {
         emitPool(emit, pool);
         const { name, redundancy, storedBytes, usedBytes, availableBytes, pgs } = pool;
         return {
@@ -92,6 +92,20 @@ export const pools: CephCollector = {
     };
   },
 };
+
+/** Ceph's own values only depend on the OSDs. A quota of objects is converted with their mean size. */
+function withinQuota(pool: Pool): Pool {
+  const { availableBytes, objects, quotaBytes, quotaObjects, storedBytes } = pool;
+  if (availableBytes === undefined || storedBytes === undefined) return pool;
+  const ofObjects = quotaObjects && objects && storedBytes ? (storedBytes * quotaObjects) / objects : undefined;
+  const quota = Math.min(quotaBytes || Number.POSITIVE_INFINITY, ofObjects ?? Number.POSITIVE_INFINITY);
+  if (quota >= storedBytes + availableBytes) return pool;
+  return {
+    ...pool,
+    availableBytes: Math.max(0, Math.round(quota - storedBytes)),
+    usedRatio: Math.min(1, storedBytes / quota),
+  };
+}
 
 function emitPool(emit: Emit, pool: Pool): void {
   const { name } = pool;

@@ -37,7 +37,7 @@ export const projects: ClusterCollector = {
         for (const [resource, { Limit, Usage }] of Object.entries(resources)) {
           emit(usage, { project, resource }, Usage);
           if (Limit >= 0) emit(limit, { project, resource }, Limit);
-          if (Limit > 0) projectUse.push({ project, resource, usedRatio: Usage / Limit });
+          if (Limit > 0) projectUse.push({ project, resource, usedRatio: Usage / Limit, limit: Limit });
         }
       },
       onFailure(project, error) {

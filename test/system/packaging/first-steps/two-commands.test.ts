@@ -20,7 +20,7 @@ import { bootMonitoringHost, type MonitoringHost } from './monitoring-host.ts';
 const TITLE = 'Test message from rackwatch [rehearsal]';
 const APPLY = block('sh', /^sudo rackwatch configure\n$/).trim();
 const DOCTOR = 'sudo rackwatch doctor || true';
-const OUTDATED = 'Alertmanager and Prometheus run another configuration';
+const OUTDATED = 'Alertmanager runs another configuration';
 const AMTOOL = 'sudo amtool --http.config.file=/etc/prometheus/logins/alertmanager-client.yml';
 const START = 'sudo rackwatch init --yes --start || echo "exit $?"';
 
@@ -135,6 +135,8 @@ describeLab(['lxd', 'monitoring host', 'debian package'], () => {
       expect([await play(), await play(), await play('--check')]).toEqual(['2', '0', '0']);
       await until(async () => (await host.readTopic(TOPIC)).some(({ title }) => /uses .*B of memory/.test(title)), {
         what: 'the notification of the rule',
+        // ntfy limits the rate of requests.
+        everyMs: 5000,
         timeoutMs: 180_000,
       });
       writeFileSync(host.hostPath('/etc/rackwatch/rules.d/memory.yml'), rule.replace('humanize1024', 'humanise'));
@@ -143,7 +145,7 @@ describeLab(['lxd', 'monitoring host', 'debian package'], () => {
       expect((await host.run(APPLY)).match(/^✓ \S+ has reloaded$/gm)).toEqual(['✓ prometheus has reloaded']);
     });
 
-    test('one command applies a new topic and a new delay, which are a fault until then', async () => {
+    test('one command applies a new topic, which is a fault until then', async () => {
       const readPids = () => host.asRoot('systemctl show -P MainPID rackwatch prometheus prometheus-alertmanager');
       const untilStatus = (isApplied: boolean) =>
         until(
@@ -159,12 +161,11 @@ describeLab(['lxd', 'monitoring host', 'debian package'], () => {
         );
       const pids = await readPids();
       await host.asRoot(`echo ${TOPIC}-new >/etc/rackwatch/secrets/ntfy.url
-        echo 'limits: { InstanceDown.for: 7m }' >>/etc/rackwatch/rackwatch.yaml
         systemctl reload rackwatch`);
       await untilStatus(false);
       expect(await host.run(DOCTOR)).toContain(`Run "${APPLY}"`);
       const screen = await host.run(APPLY);
-      expect(screen.match(/^✓ \S+ has reloaded$/gm), screen).toHaveLength(3);
+      expect(screen.match(/^✓ \S+ has reloaded$/gm), screen).toEqual(['✓ prometheus-alertmanager has reloaded']);
       expect([await readPids(), await host.run(DOCTOR)]).toEqual([
         pids,
         expect.not.stringContaining('another configuration'),
