@@ -114,7 +114,6 @@ services:
       - --web.config.file=/etc/prometheus/logins/prometheus-web.yml
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=${PROMETHEUS_RETENTION:-90d}
-      # By default, a restart resolves alerts with a `for` of less than ten minutes, and they fire again later.
       - --web.listen-address=127.0.0.1:9090
       - --web.external-url=${PROMETHEUS_URL:-http://127.0.0.1:9090}
       - --web.route-prefix=/

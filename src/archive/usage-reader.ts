@@ -51,7 +51,8 @@ export class UsageReader {
     const start = () => new ReadInTurns(this.#readStored(period, hourMs), valuesPerTurn);
     const stored = this.#reads.getOrInsertComputed(key, start).result;
     if (!stored || period.toMs <= hourMs) return stored;
-    const open = new RowAdder(period, uptime.rows({ fromMs: hourMs, toMs: period.toMs }));
+    const thisHour = { fromMs: Math.max(hourMs, period.fromMs), toMs: period.toMs };
+    const open = new RowAdder(period, uptime.rows(thisHour), thisHour);
     open.add(values.openBlock(nowMs));
     return open.finish().merge(stored);
   }
@@ -78,7 +79,8 @@ export class UsageReader {
 
   *#addRows(period: Period, hourMs: number): Generator<number, UsageSums> {
     const { uptime, values } = this.#sources;
-    const adder = new RowAdder(period, uptime.rows({ ...period, toMs: Math.min(period.toMs, hourMs) }));
+    const earlier = { ...period, toMs: Math.min(period.toMs, hourMs) };
+    const adder = new RowAdder(period, uptime.rows(earlier), earlier);
     for (const block of values.scan(period)) {
       adder.add(block);
       yield block.rows.length * block.series.length;

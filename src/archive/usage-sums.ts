@@ -26,6 +26,7 @@ export type Sums = readonly number[];
 const MIN_PEAK_MS = 30 * MINUTE_MS;
 
 const projectOf = (instance: string): string => instance.slice(0, instance.indexOf('/'));
+const shareOf = (row: Period, period: Period): number => overlapMs(row, period) / (row.toMs - row.fromMs || 1);
 const hourOf = (atMs: number): number => Math.floor(atMs / HOUR_MS);
 
 /** What all instances have used within a period, including those that no longer exist. */
@@ -74,18 +75,19 @@ export class RowAdder {
   /** By project, and by the start of the row. */
   readonly #memory = new Map<string, Map<number, number>>();
 
-  constructor(period: Period, uptime: readonly UptimeRow[]) {
+  /** @param uptime only counts within `uptimePeriod` */
+  constructor(period: Period, uptime: readonly UptimeRow[], uptimePeriod = period) {
     this.#period = period;
     this.#uptimeByHour = Map.groupBy(uptime, ({ fromMs }) => hourOf(fromMs));
     for (const row of uptime) {
-      const share = this.#shareOf(row);
+      const share = shareOf(row, uptimePeriod);
       this.#sums.readMs += share * row.readMs;
       for (const [instance, ms] of row.unread) addTo(this.#sums.of(instance), UNREAD, share * ms);
     }
   }
 
   add({ rows, series }: Pick<Block, 'rows' | 'series'>): void {
-    const shares = rows.map((row) => this.#shareOf(row));
+    const shares = rows.map((row) => shareOf(row, this.#period));
     for (const [column, [measure, instance]] of series.entries()) {
       const index = (sumNames as readonly string[]).indexOf(measure);
       if (index < 0) continue;
@@ -102,10 +104,6 @@ export class RowAdder {
   finish(): UsageSums {
     for (const [project, byRow] of this.#memory) this.#sums.addPeak(project, Math.max(...byRow.values()));
     return this.#sums;
-  }
-
-  #shareOf(row: Period): number {
-    return overlapMs(row, this.#period) / (row.toMs - row.fromMs || 1);
   }
 
   #amountOf(row: DecodedRow, column: number, instance: string): number {

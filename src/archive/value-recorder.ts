@@ -43,6 +43,7 @@ export class ValueRecorder {
   readonly #write: (append: () => void) => void;
   /** The minutes that are not written yet. They are within one hour. */
   #open: Period | undefined;
+  #countedUntilMs = 0;
   /** An open page repeats its graphs after each result, and a year has 8,760 rows. Kept until the next row. */
   readonly #cache = new Map<string, readonly (Means | undefined)[]>();
   readonly #summaries = new Map<string, SummaryReader>();
@@ -66,12 +67,23 @@ export class ValueRecorder {
   advance(nowMs: number, isContinuous: boolean): void {
     const [minuteMs, hourMs] = [floorTo(nowMs, MINUTE_MS), floorTo(nowMs, HOUR_MS)];
     if (!isContinuous) this.flush();
+    if (!this.#open) this.#countedUntilMs = nowMs;
     const fromMs = this.#open?.fromMs ?? minuteMs;
     if (fromMs < hourMs) {
+      this.#countMemoryUntil(hourMs);
       this.#open = { fromMs, toMs: hourMs };
       this.flush();
     }
+    this.#countMemoryUntil(nowMs);
     this.#open = { fromMs: Math.max(fromMs, hourMs), toMs: minuteMs + MINUTE_MS };
+  }
+
+  /** A value applies until the next result, as in the uptime by which its sum is divided. */
+  #countMemoryUntil(atMs: number): void {
+    const seconds = Math.max(0, atMs - this.#countedUntilMs) / 1000;
+    this.#countedUntilMs = atMs;
+    for (const id of this.#usage.ids('instanceMemory'))
+      this.#usage.increaseOf('instanceMemory', id).amount += seconds * (this.#usage.now('instanceMemory', id) ?? 0);
   }
 
   flush(): void {
@@ -219,19 +231,15 @@ export class ValueRecorder {
   #toStore([measure, id]: SeriesId, nowMs: number): Mean | undefined {
     const open = this.#open;
     const mean = this.#openMean([measure, id]);
-    const increase = this.#usage.increases.get(measure)?.get(id)?.amount;
-    if (!open || (increase === undefined && measure !== 'instanceMemory')) return mean;
+    const isMemory = measure === 'instanceMemory';
+    const amount = this.#usage.increases.get(measure)?.get(id)?.amount ?? (isMemory ? 0 : undefined);
+    if (!open || amount === undefined) return mean;
     const lengthMs = open.toMs - open.fromMs;
-    if (mean && !mean.gap && lengthMs === HOUR_MS && nowMs >= open.toMs)
-      return increase === undefined ? mean : { value: (1000 * increase) / lengthMs };
-    if (increase !== undefined && mean) return { ...mean, amount: increase };
+    const value = (1000 * amount) / lengthMs;
+    if (mean && !mean.gap && lengthMs === HOUR_MS && nowMs >= open.toMs) return isMemory ? mean : { value };
+    if (mean) return { ...mean, amount };
     // An instance can run for too short a time to get a rate.
-    if (increase) return { value: (1000 * increase) / lengthMs, gap: [0, lengthMs / MINUTE_MS], amount: increase };
-    if (!mean) return undefined;
-    const minutes = this.#usage.trace(measure, id, 'hour', open.toMs - 1)?.values.subarray(-lengthMs / MINUTE_MS) ?? [];
-    const unusedMs = Number.isFinite(minutes.at(-1)) ? Math.max(0, open.toMs - nowMs) : 0;
-    const knownMs = MINUTE_MS * [...minutes].filter(Number.isFinite).length - unusedMs;
-    return { ...mean, amount: (mean.value * knownMs) / 1000 };
+    return amount > 0 ? { value, gap: [0, lengthMs / MINUTE_MS], amount } : undefined;
   }
 
   #openMean([measure, id]: SeriesId): Mean | undefined {

@@ -1,12 +1,14 @@
 import type { Idiomorph as Library } from 'idiomorph';
+import { showConnection, showLoss } from './connection.ts';
 import { localizeTimes } from './times.ts';
 
 /** A script of its own defines it, because browsers cannot import a package by its name. */
 declare const Idiomorph: typeof Library;
 
-/** Keeps the title of a hidden tab current, and detects a connection that hangs. */
-const POLL_MS = 30_000;
-const TIMEOUT_MS = 20_000;
+/** Keeps the title of a hidden tab current. Together, they detect a connection that hangs within half a minute. */
+const POLL_MS = 16_000;
+const TIMEOUT_MS = 12_000;
+const RETRY_MS = 5000;
 
 /** The address of a path of rackwatch, which may be below a reverse proxy. */
 export const urlOf = (path: string): URL => new URL(`${document.body.dataset['root']}${path}`, location.href);
@@ -17,7 +19,7 @@ export async function fetchPage(url: URL | string): Promise<Document> {
   const address = Object.assign(new URL(url), { username: '', password: '' });
   const response = await fetch(address, { signal: AbortSignal.timeout(TIMEOUT_MS) });
   const page = new DOMParser().parseFromString(await response.text(), 'text/html');
-  if (!page.getElementById('live')) throw new Error(`status ${response.status}`);
+  if (!page.getElementById('live')) throw new Error('not a page', { cause: response.status });
   return page;
 }
 
@@ -43,19 +45,21 @@ function show(next: Document): void {
 }
 
 const pollDelay = (page: Document | undefined): number =>
-  page && !page.querySelector('[data-incomplete]') ? POLL_MS : POLL_MS / 6;
+  page && !page.querySelector('[data-incomplete]') ? POLL_MS : RETRY_MS;
 
 let latestRequest = 0;
 let poll: ReturnType<typeof setTimeout> | undefined;
 
 export async function refresh(): Promise<void> {
   const request = ++latestRequest;
-  const next = await fetchPage(location.href).catch(() => undefined);
+  const answer = await fetchPage(location.href).catch((error: Error) => error);
   if (request !== latestRequest) return;
+  const next = answer instanceof Document ? answer : undefined;
   clearTimeout(poll);
   poll = setTimeout(refresh, pollDelay(next));
-  document.getElementById('disconnected')?.toggleAttribute('hidden', next !== undefined);
-  if (next) show(next);
+  if (!next) return showLoss((answer as Error).cause);
+  show(next);
+  showConnection();
 }
 
 /** Only visible tabs listen for results, because a browser allows six connections to one server. */
@@ -71,7 +75,7 @@ export function keepCurrent(): void {
   document.addEventListener('visibilitychange', listen);
   // A browser does not reconnect after an error of a proxy.
   document.addEventListener('updated', () => {
-    if (results?.readyState === EventSource.CLOSED && !document.hidden) setTimeout(listen, POLL_MS / 6);
+    if (results?.readyState === EventSource.CLOSED && !document.hidden) setTimeout(listen, RETRY_MS);
     if (results?.readyState === EventSource.CLOSED) results = undefined;
   });
   poll = setTimeout(refresh, pollDelay(document));

@@ -45,7 +45,7 @@ export function parseYaml(fileText: string, file: string): YamlFile {
       formatPosition: (offset) => `${file}:${text.slice(0, offset).split('\n').length}`,
     };
   // With `true`, even an empty file has a document.
-  const [first, second] = new Composer().compose(parsed, true, text.length);
+  const [first, second] = new Composer({ merge: true }).compose(parsed, true, text.length);
   const document = first as Document.Parsed;
   if (second) document.errors.push(new YAMLParseError([second.range[0], second.range[1]], 'MULTIPLE_DOCS', ''));
   const errors = withoutFollowUpErrors(document.errors).map(({ code, message, pos }) => {

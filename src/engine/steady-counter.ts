@@ -9,6 +9,8 @@ export type Readings = ReadonlyMap<string, number>;
  */
 export class SteadyCounter {
   total = 0;
+  /** The plain sum of the last readings. */
+  plain = 0;
   #last: Readings | undefined;
 
   /**
@@ -19,6 +21,7 @@ export class SteadyCounter {
     const increases = new Map<string, number>();
     for (const [name, value] of readings) increases.set(name, Math.max(0, value - (this.#last?.get(name) ?? value)));
     this.#last = readings;
+    this.plain = combine(readings);
     const increase = combine(increases);
     this.total += increase;
     return increase;

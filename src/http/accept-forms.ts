@@ -5,7 +5,7 @@ import type { Confirmation } from '../ui/context.ts';
 import { removalOf } from '../verdict/expectations/removal.ts';
 import { appendAcceptances as appendRemovals } from '../verdict/expectations/state-file.ts';
 import { findingsOf } from '../verdict/incidents/verdict.ts';
-import { revoked } from '../verdict/silences/acceptances/acceptance.ts';
+import { isFaultOf, revoked } from '../verdict/silences/acceptances/acceptance.ts';
 import { appendAcceptances } from '../verdict/silences/acceptances/files.ts';
 import { parseEnd } from '../verdict/silences/acceptances/until.ts';
 import { unplanned } from '../verdict/silences/planned-work/apply.ts';
@@ -34,7 +34,7 @@ function nameFaults(findings: readonly DatedFinding[]): string {
   return enumerate([...new Set((causes.length > 0 ? causes : findings).map(titleOf))]);
 }
 
-function readAcceptance(app: App, form: URLSearchParams): Change | FormRefusal {
+function readAcceptance(app: App, form: URLSearchParams, by: string): Change | FormRefusal {
   const findings = listFindings(app, form).map(unplanned);
   if (findings.length === 0) return hasEnded;
   const until = form.get('until') ?? '';
@@ -46,6 +46,7 @@ function readAcceptance(app: App, form: URLSearchParams): Change | FormRefusal {
     state,
     items,
     unread: [],
+    by,
     ...end,
   }));
   return (stateFile) => {
@@ -71,12 +72,15 @@ function readRemoval(app: App, form: URLSearchParams): Change | FormRefusal {
 
 /** An acceptance can outlast its fault. */
 function readRevocation(app: App, form: URLSearchParams): Change | FormRefusal {
-  const findings = listFindings(app, form);
+  const acceptances = app.evaluator.records.latest?.verdict.acceptances ?? [];
+  const findings = listFindings(app, form).filter(
+    (finding) => finding.acceptedUntilMs !== undefined || acceptances.some((one) => isFaultOf(one, finding)),
+  );
   const keys = new Set(form.getAll('finding'));
   for (const { key } of findings) keys.delete(key);
-  const dormant = app.evaluator.records.latest?.verdict.acceptances?.filter((one) => keys.has(findingKey(one))) ?? [];
+  const dormant = acceptances.filter((one) => keys.has(findingKey(one)));
   const all: readonly FindingId[] = [...findings, ...dormant];
-  if (all.length === 0) return hasEnded;
+  if (all.length === 0) return { ...hasEnded, problem: 'This acceptance has already ended.' };
   return (stateFile) => {
     appendAcceptances(stateFile, all.map(revoked));
     for (const { check, thing } of all) app.log.info({ check, thing }, 'acceptance ended on the page');
@@ -101,11 +105,11 @@ function readWork({ evaluator, log }: App, form: URLSearchParams): Change | Form
   };
 }
 
-export function readForm(app: App, form: URLSearchParams): Change | FormRefusal {
+export function readForm(app: App, form: URLSearchParams, user: string): Change | FormRefusal {
   try {
     if (form.has('planned')) return readWork(app, form);
     if (form.has('removed')) return readRemoval(app, form);
-    return form.has('revoke') ? readRevocation(app, form) : readAcceptance(app, form);
+    return form.has('revoke') ? readRevocation(app, form) : readAcceptance(app, form, user);
   } catch (error) {
     const remedy =
       'Choose another duration. If that fails too, compare the clocks of this device and the rackwatch host.';

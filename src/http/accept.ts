@@ -7,6 +7,7 @@ import { describeError } from '../engine/errors.ts';
 import type { Confirmation, Visit } from '../ui/context.ts';
 import { readForm } from './accept-forms.ts';
 import { type FormRefusal, refuseForm } from './refuse-form.ts';
+import { readCredentials } from './web-protection.ts';
 
 function findDisabled({ config }: App, requiresLogin: boolean): string | undefined {
   if (!config.accept_by_http) return 'Accepting by HTTP is disabled: set accept_by_http.';
@@ -22,8 +23,8 @@ const outdatedForm: FormRefusal = {
   remedy: 'A page that was opened before rackwatch restarted has outdated buttons. Open the overview, and try again.',
 };
 
-function apply(app: App, form: URLSearchParams): Confirmation | FormRefusal {
-  const change = readForm(app, form);
+function apply(app: App, form: URLSearchParams, user: string): Confirmation | FormRefusal {
+  const change = readForm(app, form, user);
   if (typeof change !== 'function') return change;
   const stateFile = app.config.expectations.state_file;
   const folder = dirname(stateFile);
@@ -51,27 +52,36 @@ const CONFIRMATION_MS = 30_000;
  */
 export function acceptRoute(server: FastifyInstance, app: App, requiresLogin: () => boolean) {
   const token = randomBytes(24).toString('base64url');
-  let last: { readonly confirmation: Confirmation; readonly atMs: number } | undefined;
+  /** By the id in the address to which the browser is sent, so that nobody else sees it. */
+  const confirmations = new Map<string, { readonly confirmation: Confirmation; readonly untilMs: number }>();
+  const forgetOld = () => {
+    for (const [id, { untilMs }] of confirmations) if (untilMs < performance.now()) confirmations.delete(id);
+  };
   server.register(async (scope) => {
     scope.removeAllContentTypeParsers();
     scope.addContentTypeParser('application/x-www-form-urlencoded', { parseAs: 'string' }, (_request, text, done) =>
       done(null, text),
     );
-    scope.post<{ Body: string | undefined }>('/accept', async ({ body }, reply) => {
+    scope.post<{ Body: string | undefined }>('/accept', async ({ body, headers }, reply) => {
       const problem = findDisabled(app, requiresLogin());
       const remedy = 'Change the configuration and reload rackwatch, or run "rackwatch accept" on its host.';
       if (problem) return refuseForm(reply, { status: 403, problem, remedy });
       const form = new URLSearchParams(body);
       if (!isEqual(Buffer.from(form.get('token') ?? ''), Buffer.from(token))) return refuseForm(reply, outdatedForm);
-      const result = apply(app, form);
+      const result = apply(app, form, readCredentials(headers.authorization).user);
       if ('status' in result) return refuseForm(reply, result);
       app.update();
-      last = { confirmation: result, atMs: performance.now() };
-      return reply.redirect('./', 303);
+      const id = randomBytes(6).toString('hex');
+      forgetOld();
+      confirmations.set(id, { confirmation: result, untilMs: performance.now() + CONFIRMATION_MS });
+      return reply.redirect(`./?done=${id}`, 303);
     });
   });
-  return (): Pick<Visit, 'acceptToken' | 'confirmation'> => ({
-    acceptToken: findDisabled(app, requiresLogin()) ? undefined : token,
-    confirmation: last && performance.now() - last.atMs < CONFIRMATION_MS ? last.confirmation : undefined,
-  });
+  return (query: URLSearchParams): Pick<Visit, 'acceptToken' | 'confirmation'> => {
+    forgetOld();
+    return {
+      acceptToken: findDisabled(app, requiresLogin()) ? undefined : token,
+      confirmation: confirmations.get(query.get('done') ?? '')?.confirmation,
+    };
+  };
 }

@@ -10,7 +10,7 @@ const read = (path: string): string => readFileSync(new URL(`../../${path}`, imp
 const stylesheets = ['base', 'menus', 'layout', 'cards', 'tables', 'drawings', 'rack', 'week', 'moment', 'narrow'];
 const scripts = [
   'usage/format',
-  ...['main', 'charts', 'forms', 'live', 'search', 'times'].map((name) => `browser/${name}`),
+  ...['main', 'charts', 'connection', 'forms', 'live', 'search', 'times'].map((name) => `browser/${name}`),
 ];
 
 /** Returns the text of each file. The compiler does not copy the stylesheets, so they are read from `src`. */

@@ -2,15 +2,16 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { App } from '../app.ts';
 import { waitAtMost } from '../engine/clock.ts';
 import { rangeOf, type View, type Visit } from '../ui/context.ts';
-import { runbook } from '../ui/pages/runbook.tsx';
+import { RUNBOOKS } from '../ui/markdown.ts';
+import { textPage } from '../ui/pages/runbook.tsx';
 import { type Rendered, renderLive, renderPage } from '../ui/render.tsx';
 import { showsReboots, views } from '../ui/routes.ts';
 import { acceptRoute } from './accept.ts';
 import { assetRoute } from './assets.ts';
 import { liveRoute } from './live.ts';
 import { MonitoringReader } from './monitoring.ts';
-import { readRunbook } from './runbooks.ts';
 import { sendText } from './send-metrics.ts';
+import { readText } from './texts.ts';
 import { inTurn } from './turns.ts';
 
 /** The symbols of the states are images in the stylesheet. */
@@ -62,7 +63,7 @@ export function pageRoutes(server: FastifyInstance, app: App, requiresLogin: () 
     const [, path = '', query] = /^(?:https?:\/\/[^/]*)?\/([^?]*)\??(.*)$/s.exec(url) ?? [];
     const nowMs = Date.now();
     const address = { path, query: new URLSearchParams(query), params: params as Visit['params'] };
-    return { app, ...address, nowMs, monitoring: monitoring.read(nowMs), reboots, ...stateOfButtons() };
+    return { app, ...address, nowMs, monitoring: monitoring.read(nowMs), reboots, ...stateOfButtons(address.query) };
   };
 
   for (const [route, view] of Object.entries(views))
@@ -71,12 +72,17 @@ export function pageRoutes(server: FastifyInstance, app: App, requiresLogin: () 
       const reboots = showsReboots(route) ? await rebootAnswers(app) : undefined;
       return sendPage(request, reply, await renderWithArchive(() => visitOf(request, reboots), view));
     });
-  server.get<{ Params: { name: string } }>('/runbooks/:name', async (request, reply) => {
-    // Alerts and other runbooks link to the name of the file.
-    const name = request.params.name.replace(/\.md$/, '') || 'README';
-    const html = await readRunbook(name);
-    return sendPage(request, reply, renderPage(visitOf(request), html === undefined ? undefined : runbook(name, html)));
-  });
+  const sendFile = async (request: FastifyRequest, reply: FastifyReply, file: string) => {
+    const [text, visit] = [await readText(file), visitOf(request)];
+    return sendPage(request, reply, renderPage(visit, text && textPage(text, visit)));
+  };
+  // Alerts and other runbooks link to the name of the file.
+  server.get<{ Params: { name: string } }>('/runbooks/:name', (request, reply) =>
+    sendFile(request, reply, `${RUNBOOKS}${request.params.name.replace(/\.md$/, '') || 'README'}.md`),
+  );
+  server.get<{ Params: { '*': string } }>('/manual/*', (request, reply) =>
+    sendFile(request, reply, request.params['*']),
+  );
   // The rules of 0.9 fire this alert with a later release, and link to this page.
   server.get('/runbooks/RackwatchTooOld.md', (_request, reply) => reply.redirect('RackwatchRulesOutdated'));
   server.get('/runbooks', (_request, reply) => reply.redirect('runbooks/README'));

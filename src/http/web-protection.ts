@@ -143,7 +143,7 @@ function checkClientCertificates(server: FastifyInstance, reader: WebConfigReade
   });
 }
 
-function readCredentials(header = ''): Login {
+export function readCredentials(header = ''): Login {
   const encoded = /^basic +([^ ]+) *$/i.exec(header)?.[1] ?? '';
   const text = Buffer.from(encoded, 'base64').toString('utf8');
   const colon = text.indexOf(':');

@@ -7,7 +7,7 @@ export interface UsagePeriod extends Period {
   readonly id: string;
 }
 
-export const PERIOD_HINT = 'name hour, day, week, month, year, or a calendar month such as 2026-12';
+export const PERIOD_HINT = 'name hour, day, week, month, year, or a calendar month that has begun, such as 2026-12';
 
 /** The archive has hourly values, so the period begins at a full hour and is up to an hour longer. */
 export function periodOfRange(id: RangeName, nowMs: number): UsagePeriod {

@@ -45,7 +45,7 @@ export interface Visit {
   readonly reboots?: AnswersByMember | undefined;
   /** Set if the pages may accept faults. Their forms send it back. */
   readonly acceptToken?: string | undefined;
-  /** Set for a moment after anyone has pressed a button. */
+  /** Set for a moment after this visitor has pressed a button. */
   readonly confirmation?: Confirmation | undefined;
 }
 

@@ -10,7 +10,12 @@ const notFound = ({ params, path }: Visit): Content => ({
     <Heading
       look="unknown"
       title={`${Object.values(params).join('/') || `That ${path}`} was not found`}
-      facts={['It may have been deleted, or its source may not be responding.', <Link to="">Overview</Link>]}
+      facts={[
+        params['name']
+          ? 'It may have been deleted, or its source may not be responding.'
+          : 'Check the address. A week or a month must have begun.',
+        <Link to="">Overview</Link>,
+      ]}
     />
   ),
 });

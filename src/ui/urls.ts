@@ -37,6 +37,14 @@ export function withQuery(path: string, parameters: Parameters, base?: URLSearch
   return query.size === 0 ? path : `${path}?${query}`;
 }
 
+/** A fault, or only its kind. */
+export interface RunbookSubject {
+  readonly check: string;
+  readonly thing?: string | undefined;
+}
+
+export const runbookUrl = ({ check, thing }: RunbookSubject): string => withQuery(urlOf('runbooks', check), { thing });
+
 export const probeUrl = (name: string): string => withQuery('probes', { probe: name });
 
 /** The current page with other parameters. */

@@ -71,6 +71,16 @@ export function formatDuration(ms: number): string {
   return hours < 10 && minutes % 60 > 0 ? `${hours} h ${minutes % 60} min` : `${hours} h`;
 }
 
+/** With its two largest units: `1 min 20 s`, `13 h 5 min` or `2 days 23 h`. */
+export function formatExactDuration(ms: number): string {
+  const seconds = Math.round(Math.max(0, ms) / 1000);
+  const [minutes, hours] = [Math.floor(seconds / 60), Math.floor(seconds / 3600)];
+  const pair = (first: string, rest: number, unit: string) => (rest > 0 ? `${first} ${rest} ${unit}` : first);
+  if (hours >= 48) return pair(`${Math.floor(hours / 24)} days`, hours % 24, 'h');
+  if (hours > 0) return pair(`${hours} h`, minutes % 60, 'min');
+  return minutes > 0 ? pair(`${minutes} min`, seconds % 60, 's') : `${seconds} s`;
+}
+
 /** `clock`: `03:12`. `moment`: `03:12`, `yesterday 18:40` or `3 Jan 18:40`. `date`: `3 Jan`. `weekday`: `Sun 3`. */
 export type TimeStyle = 'clock' | 'moment' | 'date' | 'weekday' | 'month';
 

@@ -7,6 +7,7 @@ import { currentNodeFacts } from '../model/members/hosts.ts';
 import { spaceOfPool } from '../model/storage/storage-pools.ts';
 import { listVolumes } from '../model/storage/volumes.ts';
 import type { LxdFacts } from '../sources/lxd/facts.ts';
+import type { UsageCounter } from '../sources/lxd/instance-facts.ts';
 import type { Measure } from './measures.ts';
 import { readHost } from './read-host.ts';
 import { byFirst, byPair, type Recording, recordCounters, recordGauges } from './recording.ts';
@@ -54,16 +55,17 @@ function readInstances(snapshot: Snapshot, recording: Recording, facts: FactsVie
     const { member, usage } = instanceUsages(facts).get(id) ?? {};
     if (!usage || member !== snapshot.target) continue;
     const startedAtMs = 1000 * (instancesByName(facts).get(id)?.lastUsedAt ?? 0);
-    const count = (measure: Measure, total: number | undefined) => {
+    const count = (measure: Measure, counter: UsageCounter) => {
+      const total = usage[counter];
       if (total === undefined) return;
       recording.counter(measure, id, { total, parts: 1 });
-      recording.increase(measure, id, total, startedAtMs);
+      recording.increase(measure, id, { steady: total, total: usage.sinceStart?.[counter] ?? total }, startedAtMs);
     };
-    count('instanceCpu', usage.cpuSeconds);
-    count('instanceReceive', usage.receivedBytes);
-    count('instanceSend', usage.sentBytes);
-    count('instanceRead', usage.readBytes);
-    count('instanceWrite', usage.writtenBytes);
+    count('instanceCpu', 'cpuSeconds');
+    count('instanceReceive', 'receivedBytes');
+    count('instanceSend', 'sentBytes');
+    count('instanceRead', 'readBytes');
+    count('instanceWrite', 'writtenBytes');
     recording.gauge('instanceMemory', id, usage.memoryBytes);
   }
 }

@@ -1,3 +1,4 @@
+import type { Totals } from './increase.ts';
 import type { Measure } from './measures.ts';
 import type { Sum } from './samples.ts';
 
@@ -11,7 +12,7 @@ export interface Recording {
    */
   counter(measure: Measure, id: string, sum: Readonly<Sum>, per?: number): number;
   /** Adds up a counter of an instance. @param startedAtMs when the counter began at 0 */
-  increase(measure: Measure, id: string, total: number, startedAtMs: number): void;
+  increase(measure: Measure, id: string, totals: Totals, startedAtMs: number): void;
 }
 
 export function recordGauges(recording: Recording, measure: Measure, sums: ReadonlyMap<string, Sum>): void {

@@ -30,7 +30,7 @@ const TOTALS = 'totals';
 export class Usage {
   /** Values before this time may be missing. */
   startedAtMs: number | undefined;
-  /** Of the counters of the instances. */
+  /** Of the counters of the instances, and of their memory times seconds. */
   readonly increases = new Map<Measure, Map<string, Increase>>();
   readonly #series = new Map<Measure, Map<string, Series>>();
   /** By source and target. */
@@ -154,7 +154,8 @@ export class Usage {
     };
     return {
       gauge: (measure, id, value) => void (value !== undefined && open(measure, id).set(atMs, value)),
-      increase: (measure, id, total, startedAtMs) => this.increaseOf(measure, id).add({ atMs, total }, startedAtMs),
+      increase: (measure, id, { steady, total }, startedAtMs) =>
+        this.increaseOf(measure, id).add({ atMs, total, steady }, startedAtMs),
       counter(measure, id, { parts, total }, per) {
         const series = open(measure, id);
         series.count({ atMs, total, parts, per });
@@ -174,7 +175,8 @@ export class Usage {
   /** The archive has taken them by then. */
   #pruneIncreases(nowMs: number): void {
     for (const byId of this.increases.values())
-      for (const [id, { last }] of byId) if (nowMs - (last?.atMs ?? 0) > 2 * HOUR_MS) byId.delete(id);
+      for (const [id, { amount, last }] of byId)
+        if (last ? nowMs - last.atMs > 2 * HOUR_MS : amount === 0) byId.delete(id);
   }
 
   /** Removes the values of deleted instances, and all that have been unknown for a day. */

@@ -43,14 +43,14 @@ export function testDeliveredTimes(lab: AlertLab): void {
     const { awaitMail, rackwatch, state } = await startInTwoZones(lab);
     const [stop, restart] = findScenario('instance-down').steps;
     stop?.act(state);
-    const fault = await awaitMail('mail (');
+    const fault = await awaitMail('infra/mail ');
     const findings = (await rackwatch.verdict()).parts.flatMap((part) => part.findings);
     const start = minuteOf(findings.find(({ check }) => check === 'InstanceDown')?.sinceMs ?? 0);
     expect(fault.text).toContain(`since ${start} +0545`);
     expect(fault.html).toContain(`since ${start} &#43;0545`);
 
     restart?.act(state);
-    const recovery = await awaitMail('Resolved: mail (');
+    const recovery = await awaitMail('Resolved: infra/mail ');
     // The minute of the repair is tested with a simulated clock, in message-times.ts.
     expect(recovery.text).toMatch(new RegExp(`^Began ${start}, repaired at about [-\\d :]+ \\+0545$`, 'm'));
 

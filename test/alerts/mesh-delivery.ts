@@ -7,7 +7,7 @@ import { until } from '../support/labs/lab.ts';
 import type { AlertLab } from '../support/labs/needs.ts';
 import { copyShipped } from './copies.ts';
 import { openReceivers, PAGER_KEY, type Receivers } from './receivers.ts';
-import { alerts, type LabelSet, readShipped } from './shipped.ts';
+import { alerts, type LabelSet } from './shipped.ts';
 
 /** More than the `group_interval` of mails. */
 const timeoutMs = 420_000;
@@ -22,11 +22,7 @@ function alertOf(alertname: string, own: LabelSet = {}) {
 
 type Alert = ReturnType<typeof alertOf>;
 
-const transit = { vrf: 'default', afi: 'ipv4' };
-const transitLost = alertOf('BgpTransitLost', transit);
-const peersDown = ['192.0.2.1', '192.0.2.2'].map((peer) =>
-  alertOf('BgpTransitPeerDown', { ...transit, peer, explained: 'true' }),
-);
+const transitLost = alertOf('BgpTransitLost', { vrf: 'default', afi: 'ipv4' });
 const supplyFailed = alertOf('BmcPsuFailed', { member: 'abydos', psu: 'PS2' });
 const osdDown = alertOf('CephOsdDown', { member: 'langara', osd: '5' });
 const offline = alertOf('MemberOffline', { member: 'orilla' });
@@ -38,7 +34,7 @@ const healed = alertOf('MemberHealedAway', { member: 'orilla' });
  */
 export function testMeshDelivery(lab: AlertLab): void {
   const mesh: Alertmanager[] = [];
-  const silences: string[] = [];
+  let silence = '';
   let receivers: Receivers;
 
   beforeAll(async () => {
@@ -67,20 +63,17 @@ export function testMeshDelivery(lab: AlertLab): void {
   const statesOf = async (name: string) =>
     (await mesh.at(-1)?.alerts())?.filter(({ labels }) => labels['alertname'] === name).map(({ status }) => status);
 
-  test('the silences for a maintenance without LXD reach the other Alertmanager', async () => {
-    for (const [, command = ''] of readShipped('README.md').matchAll(/^amtool (silence add .*)$/gm)) {
-      const args = command.replaceAll('HOST', 'langara').replaceAll("'", '').split(' ');
-      // The latest release prints a warning first.
-      silences.push(/\b[0-9a-f]{8}-[0-9a-f-]{27}\b/.exec((await mesh[0]?.amtool(...args)) ?? '')?.[0] ?? '');
-    }
-    expect(silences).toHaveLength(2);
+  test('a silence reaches the other Alertmanager', async () => {
+    const output = await mesh[0]?.amtool('silence', 'add', 'member=langara', '--author=me', '--comment=upgrade');
+    // The latest release prints a warning first.
+    silence = /\b[0-9a-f]{8}-[0-9a-f-]{27}\b/.exec(output ?? '')?.[0] ?? '';
     await fire(osdDown);
     await until(async () => (await statesOf('CephOsdDown'))?.[0]?.silencedBy.length, { what: 'the alert is silenced' });
   });
 
   test('a page arrives after two rejections', async () => {
     receivers.inbox.refuse(2);
-    await fire(alertOf('Watchdog'), transitLost, ...peersDown, supplyFailed, offline);
+    await fire(alertOf('Watchdog'), transitLost, supplyFailed, offline);
     const page = await until(() => pagesOf('BgpTransitLost')[0], { what: 'a page', timeoutMs });
     expect(page).toMatchObject({ routing_key: PAGER_KEY, payload: { severity: 'critical', component: 'frr' } });
     expect(receivers.inbox.refused()).toBe(2);
@@ -104,8 +97,8 @@ export function testMeshDelivery(lab: AlertLab): void {
   test('repairs resolve pages with the same key, and the end of a silence releases its mail', async () => {
     await until(() => mailsOf('MemberHealedAway')[0], { what: 'the mail about the healing', timeoutMs });
     expect(mailsOf('CephOsdDown')).toEqual([]);
-    await mesh[0]?.amtool('silence', 'expire', ...silences);
-    await resolve(...peersDown, transitLost, supplyFailed, offline, healed);
+    await mesh[0]?.amtool('silence', 'expire', silence);
+    await resolve(transitLost, supplyFailed, offline, healed);
     await until(() => mailsOf('No longer reported: ').length >= 4 && mailsOf('CephOsdDown')[0], {
       what: 'the mails',
       timeoutMs,

@@ -50,20 +50,6 @@ export function secondsOf(duration: string): number {
   return parts.reduce((sum, [, count, unit]) => sum + Number(count) * (units[unit ?? ''] ?? Number.NaN), 0);
 }
 
-/** Value at a time in promtool's notation, of which the tests use `AxN`, `A+BxN`, `_xN` and `stale`. */
-export function valueAt(values: string, index: number): number | undefined {
-  let position = 0;
-  for (const part of values.split(' ')) {
-    const [, start = '', step = '0', times] = /^(-?[\d.]+|_|stale)(?:([+-][\d.]+))?(?:x(\d+))?$/.exec(part) ?? [];
-    const length = start === '_' ? Number(times ?? 1) : Number(times ?? 0) + 1;
-    if (index < position + length) {
-      return start === '_' || start === 'stale' ? undefined : Number(start) + Number(step) * (index - position);
-    }
-    position += length;
-  }
-  return undefined;
-}
-
 export interface InhibitRule {
   readonly source_matchers: readonly string[];
   readonly target_matchers: readonly string[];

@@ -128,7 +128,6 @@ const insights: readonly Row[] = [
   ['RouteUnexpected', 'route-unexpected', { prefix: '203.0.113.99/32' }],
   ['RedundancyExhausted', 'member-dies', { part: 'ceph_mon' }],
   ['RedundancyBelowMinimum', 'filesystem-down', { part: 'ceph_mds' }],
-  ['OsdLossNotSurvivable', 'osd-full', { member: 'orilla', device_class: 'hdd' }],
   ['JoinIncomplete', 'port-unbound', { join: 'port_chassis' }],
 ];
 

@@ -42,7 +42,7 @@ test.each([
 });
 
 test('the exchange of routes is listed as verified', () => {
-  expect(verdictOf({ frr: [router('r1'), router('r2')] }).verified).toContain(
+  expect(verdictOf({ frr: [router('r1'), router('r2')] }).verified.map(({ text }) => text)).toContain(
     '2 of 2 sessions with providers exchange routes',
   );
 });

@@ -17,6 +17,10 @@ const required = {
   ...{ thing: 'osd.5', name: 'osd.5 of langara', text: 'osd.5 of langara is down', sinceMs: 3 },
 };
 
+const verified = { text: '11 of 12 OSDs are up', isComplete: false, part: 'storage' } as const;
+
+const responseWith = <F>(finding: F) => ({ ...verdictWith(finding), verified: [verified.text] });
+
 const verdictWith = <F>(finding: F) =>
   ({
     state: 'degraded',
@@ -27,7 +31,7 @@ const verdictWith = <F>(finding: F) =>
     groups: [],
     acceptedOutages: [],
     layers: [{ layer: 'ovn', title: 'OVN', evidence: '3 networks', coverage: 'unread' }],
-    verified: ['11 of 12 OSDs are up'],
+    verified: [verified],
     notVerified: [],
     sinceMs: 1,
     parts: [
@@ -63,13 +67,13 @@ test('a verdict has the released fields under their released names, and no other
     awaitsFirstRead: false,
   };
   expect(asJson(toVerdictResponse(withInternalFields(verdictWith(finding))))).toStrictEqual(
-    verdictWith({ ...common, many: 'OSDs are down', lost: ['a'], isAbsent: true, isPending: false }),
+    responseWith({ ...common, many: 'OSDs are down', lost: ['a'], isAbsent: true, isPending: false }),
   );
 });
 
 test('the optional fields of a finding are omitted', () => {
   expect(asJson(toVerdictResponse(verdictWith({ ...required, subject: thingOf('osd', '5') })))).toStrictEqual(
-    verdictWith(required),
+    responseWith(required),
   );
 });
 

@@ -1,6 +1,7 @@
 import { afterAll, expect, test } from 'vitest';
 import { faults } from '../../src/checks/index.ts';
 import { buildServer } from '../../src/http/server.ts';
+import { fillCommands } from '../../src/ui/placeholders.ts';
 import { appOf } from './fake-source.ts';
 
 const server = buildServer(appOf());
@@ -19,4 +20,26 @@ test('every fault has a runbook', async () => {
 
 test.each(['Nothing', '..%2FREADME.md', '%00'])('/runbooks/%s is not found', async (name) => {
   expect((await server.inject(`/runbooks/${name}`)).statusCode).toBe(404);
+});
+
+test('other runbooks and the manual are links', async () => {
+  const { body } = await server.inject('/runbooks/InstanceDown');
+  expect(body).toContain('<a href="OvnPortDown.md">OvnPortDown</a>');
+  expect(body).toContain('href="../manual/docs/reference/expected-instances.md#after-a-reboot"');
+  expect((await server.inject('/manual/docs/reference/expected-instances.md')).body).toContain('id="after-a-reboot"');
+});
+
+test.each(['package.json', 'docs/..%2Fpackage.json', 'node_modules/yaml/README.md'])(
+  '/manual/%s is not found',
+  async (path) => expect((await server.inject(`/manual/${path}`)).statusCode).toBe(404),
+);
+
+test.each([
+  ['systemctl status ceph-osd@N; ssh MEMBER true', 'systemctl status ceph-osd@5; ssh a true'],
+  ['lxc info NAME --project PROJECT', "lxc info NAME --project 'it'\\''s $HOME'"],
+  ['ssh MEMBER lxc project show PROJECT', 'ssh a lxc project show PROJECT'],
+  ["sh -c 'echo PROJECT '", "sh -c 'echo PROJECT '"],
+  ['ping -N ADDRESS-OF-MEMBER OTHER', 'ping -N ADDRESS-OF-MEMBER OTHER'],
+])('a command only gets names that stay one argument: %s', (command, filled) => {
+  expect(fillCommands(command, { N: '5', MEMBER: 'a', NAME: '--force', PROJECT: "it's $HOME" })).toBe(filled);
 });

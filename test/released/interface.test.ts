@@ -66,7 +66,8 @@ test('the package has its exports', async () => {
     if (!isAnnounced(name)) expect(await import(root + exports[entry].default), entry).toHaveProperty(name);
 });
 
-const isAnnouncedLoss = (problem: string): boolean => isAnnounced(problem.replace(/there is no series |ALERTS has no label /, ''));
+const isAnnouncedLoss = (problem: string): boolean =>
+  isAnnounced(problem.replace(/there is no series |ALERTS has no label /, ''));
 
 const withValues = (query: string): string =>
   query

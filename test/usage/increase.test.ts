@@ -56,6 +56,16 @@ test.each<[string, number[][], number]>([
     1,
   ],
   [
+    'nor soon after the start',
+    [
+      [0, 3, 0],
+      [1, 9, 0],
+      [2, 5, 0],
+      [3, 6, 0],
+    ],
+    10,
+  ],
+  [
     'a short gap is counted',
     [
       [0, 900, -60],
@@ -77,4 +87,12 @@ test.each<[string, number[][], number]>([
   for (const [minute = 0, total = 0, start = 0] of readings)
     increase.add({ atMs: 60_000 * minute, total }, 60_000 * start);
   expect(increase.amount).toBe(amount);
+});
+
+test('the steady counter ignores a device that appears, and the total bridges a restart of rackwatch', () => {
+  const increase = new Increase();
+  increase.last = { atMs: 0, total: 900 };
+  increase.add({ atMs: 1000, total: 930, steady: 0 }, -1e7);
+  increase.add({ atMs: 2000, total: 5000, steady: 4 }, -1e7);
+  expect(increase.amount).toBe(34);
 });

@@ -17,8 +17,6 @@ const sourcesByDashboard: Readonly<Record<string, readonly string[]>> = {
   'rackwatch-switch': ['switch'],
 };
 
-export const sourcesOfDashboard = (uid: string): readonly string[] => sourcesByDashboard[uid] ?? [];
-
 /** @param configured the settings by source */
 export const isDashboardUsed = (uid: string, configured: Readonly<Record<string, unknown>>): boolean =>
   sourcesByDashboard[uid]?.some((name) => configured[name] !== undefined) ?? true;

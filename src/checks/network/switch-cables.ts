@@ -1,5 +1,6 @@
 import { type Cable, findCables } from '../../model/network/cables.ts';
-import { thingId } from '../../model/things.ts';
+import { partOf, thingId } from '../../model/things.ts';
+import { portThing } from '../../model/things-of-facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { switchFacts } from '../../sources/switch/facts.ts';
 import type { CheckContext } from '../framework/check.ts';
@@ -72,8 +73,10 @@ function findReplacedNeighbors({ counts }: CheckContext): readonly Fault[] {
   const connected = new Set(gone.length > 0 ? all.filter(isCurrent).map(portOf) : []);
   return gone
     .filter((count) => connected.has(portOf(count)))
-    .map(({ keys: [target = '', ifName = '', protocol, neighbor, neighbor_port] }) => ({
+    .map(({ keys: [target = '', ifName = '', protocol, neighbor = '', neighbor_port] }) => ({
       ...identifyPort(target, ifName),
+      // A cable that is put back ends this fault, and begins one about the other neighbour.
+      thing: partOf(portThing(target, ifName), neighbor),
       state: 'info',
       labels: { switch: target, ifName, protocol, neighbor, neighbor_port },
       text: `port ${ifName} of ${target} no longer leads to ${neighbor}, but to another device`,

@@ -30,6 +30,7 @@ const cephPoolNearQuota = defineFault({
   name: 'CephPoolNearQuota',
   action: 'Raise the quota of the pool(s) NAME, or delete data',
   stableText: 'the pool NAME is near its quota',
+  explains: 'CephPoolFillingUp',
   limit: nearQuota,
   metrics: ['rackwatch_ceph_pool_stored_bytes'],
   check: {

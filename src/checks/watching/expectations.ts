@@ -52,7 +52,10 @@ const expectedMissing = defineFault({
 
 /** Turns `bgp_peer` into `BGP peer`. */
 const nounOf = (kind: string): string =>
-  kind.replaceAll('_', ' ').replace(/^(bgp|bfd|mds|osd|ospf|vrrp)\b/, (abbreviation) => abbreviation.toUpperCase());
+  kind
+    .replaceAll('_', ' ')
+    .replace(/^memory$/, 'memory module')
+    .replace(/^(bgp|bfd|mds|osd|ospf|vrrp)\b/, (abbreviation) => abbreviation.toUpperCase());
 
 function describeMissing(missing: KnownThing, part: ClusterPart | undefined): Fault {
   const { kind, member, name, target } = missing;

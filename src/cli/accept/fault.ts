@@ -27,7 +27,8 @@ export async function acceptFault(installation: Installation, query: FaultQuery,
   const end = parseEnd(until, '--until');
   const recent = await waitForFault(installation, query);
   const store = (acceptances: readonly Omit<Acceptance, 'untilMs'>[]) => {
-    const dated = acceptances.map((acceptance) => ({ ...acceptance, ...end }));
+    const by = process.env['SUDO_USER'] ?? process.env['USER'];
+    const dated = acceptances.map((acceptance) => ({ ...acceptance, ...end, by }));
     for (const file of installation.stateFiles) appendAcceptances(file, dated);
     return print(dated.map((acceptance) => `accepted until ${formatEnd(end)}: ${formatId(acceptance)}`));
   };

@@ -7,10 +7,10 @@ import { describeError } from '../../engine/errors.ts';
 import type { Host } from '../host.ts';
 import { type OwnRuleFile, readOwnRules } from './own-rules.ts';
 
+const DURATION = /^(0|(?=\d)(\d+y)?(\d+w)?(\d+d)?(\d+h)?(\d+m)?(\d+s)?(\d+ms)?)$/;
 const duration = z
-  .union([z.literal(0), z.string().regex(/^(0|(?=\d)(\d+y)?(\d+w)?(\d+d)?(\d+h)?(\d+m)?(\d+s)?(\d+ms)?)$/)], {
-    error: 'not a duration such as 5m',
-  })
+  .unknown()
+  .refine((value) => DURATION.test(String(value)), 'not a duration such as 10m')
   .nullish();
 const scalar = z.union([z.string(), z.number(), z.boolean()], { error: 'expected a text; put it in quotes' });
 const texts = z.record(z.string(), scalar.nullable()).nullish();
@@ -65,8 +65,14 @@ export async function checkOwnRules(configFile: string, host: Host): Promise<voi
   const files = readOwnRules(configFile);
   if (files.length === 0) return;
   const schema = await createSchema();
-  for (const rules of files) {
-    parseConfig(schema, rules.text, rules.file);
-    if (existsSync(join(host.root, 'usr/bin/promtool'))) await askPromtool(rules, host);
-  }
+  const problems: string[] = [];
+  for (const rules of files)
+    try {
+      parseConfig(schema, rules.text, rules.file);
+      if (existsSync(join(host.root, 'usr/bin/promtool'))) await askPromtool(rules, host);
+    } catch (error) {
+      if (!(error instanceof ConfigError)) throw error;
+      problems.push(...error.problems);
+    }
+  if (problems.length > 0) throw new ConfigError(problems);
 }

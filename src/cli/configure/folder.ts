@@ -78,7 +78,7 @@ export function configureFolder(configFile: string, config: Config, options: Fol
     ...access.files,
     ...logins.files,
     ...rules,
-    ...(isGuest ? [] : renderOwnRules(file)),
+    ...renderOwnRules(file),
     ...renderAlertmanager(receivers, site, { folder: ALERTMANAGER_FOLDER }).files,
     renderAdditions(receivers, site),
   ];

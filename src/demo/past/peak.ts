@@ -9,7 +9,8 @@ export type Peak = (measure: Measure, id: string) => ((period: Period) => number
 
 /** One instance was busy for half an hour, seven hours ago. Returns what this adds to the means of a series. */
 export function simulatePeak(facts: FactsView, nowMs: number): Peak {
-  const culprit = isStandalone ? 'default/jellyfin' : 'ci/registry';
+  // The kernel counts no disk I/O for the containers of the single server, which are on ZFS.
+  const culprit = isStandalone ? 'default/homeassistant' : 'ci/registry';
   const { cpus, home, key, memoryBytes, network, project } = instances.find(
     (one) => one.key === culprit,
   ) as DemoInstance;

@@ -126,7 +126,7 @@ export const toVerdictResponse = (
   ),
   plannedWork: verdict.plannedWork?.map(({ name, thing, untilMs }) => ({ thing, name, untilMs })),
   layers: verdict.layers.map(({ coverage, evidence, layer, title }) => ({ layer, title, evidence, coverage })),
-  verified: verdict.verified,
+  verified: verdict.verified.map(({ text }) => text),
   notVerified: verdict.notVerified.map(({ alerts, reason, remedy, source, subject }) => ({
     source,
     subject,

@@ -1,3 +1,4 @@
+import type { ClusterPart } from '../../engine/cluster-part.ts';
 import type { FactsView, HasSeen } from '../../engine/insight.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
 import { cephFacts } from '../../sources/ceph/facts.ts';
@@ -15,19 +16,27 @@ import { dnsServers } from '../services/dns.ts';
 import { isFresh, isOsdUp } from '../storage/ceph-layout.ts';
 import { describeMissingBmcs } from './not-verified/servers.ts';
 
-/** Returns a text such as `11 of 12 OSDs are up`, or nothing if there are no items. */
-function count<T>(
-  items: readonly T[],
-  isGood: (item: T) => unknown,
-  [plural, singular]: readonly [string, string],
-  suffix = '',
-): string[] {
-  return items.length === 0
-    ? []
-    : [`${items.filter(isGood).length} of ${items.length} ${items.length === 1 ? singular : plural}${suffix}`];
+export interface Verified {
+  /** `11 of 12 OSDs are up` */
+  readonly text: string;
+  readonly isComplete: boolean;
+  /** The part whose state applies to the missing items. */
+  readonly part: ClusterPart;
 }
 
-function verifyHosts(facts: FactsView): readonly string[] {
+/** Returns nothing if there are no items. */
+function count<T>(
+  part: ClusterPart,
+  items: readonly T[],
+  isGood: (item: T) => unknown,
+  [plural, singular, suffix = '']: readonly [plural: string, singular: string, suffix?: string],
+): Verified[] {
+  const good = items.filter(isGood).length;
+  const text = `${good} of ${items.length} ${items.length === 1 ? singular : plural}${suffix}`;
+  return items.length === 0 ? [] : [{ text, isComplete: good === items.length, part }];
+}
+
+function verifyHosts(facts: FactsView): readonly Verified[] {
   const hosts = answeringNodes(facts).map((node) => node.facts);
   const unread = [...membersByName(facts).keys()].filter((member) => !nodesByMember(facts).get(member)?.up);
   const suffix = unread.length > 0 ? `, without those of ${unread.join(', ')}` : '';
@@ -38,14 +47,17 @@ function verifyHosts(facts: FactsView): readonly string[] {
   const zpools = hosts.flatMap((host) => host.zpools ?? []);
   const arrays = hosts.flatMap((host) => host.arrays ?? []);
   return [
-    ...count(disks, hasSpace, ['system disks have space', 'system disk has space'], suffix),
-    ...count(zpools, ({ state }) => state === 'online', ['ZFS pools are online', 'ZFS pool is online'], suffix),
-    ...count(
-      arrays,
-      (array) => array.active >= array.required,
-      ['RAID arrays are complete', 'RAID array is complete'],
+    ...count('members', disks, hasSpace, ['system disks have space', 'system disk has space', suffix]),
+    ...count('members', zpools, ({ state }) => state === 'online', [
+      'ZFS pools are online',
+      'ZFS pool is online',
       suffix,
-    ),
+    ]),
+    ...count('members', arrays, (array) => array.active >= array.required, [
+      'RAID arrays are complete',
+      'RAID array is complete',
+      suffix,
+    ]),
   ];
 }
 
@@ -58,7 +70,7 @@ export function listVerified(
   facts: FactsView,
   hasSeen: HasSeen,
   conditionOf: (instance: InstanceFacts) => string | undefined,
-): readonly string[] {
+): readonly Verified[] {
   const instances = currentList(facts, lxdFacts, 'instances').filter(
     (instance) => isRunning(instance) || conditionOf(instance) !== 'stopped',
   );
@@ -84,54 +96,67 @@ export function listVerified(
     ({ condition }) => condition !== 'idle' && condition !== 'unreached',
   );
   return [
-    ...count(currentList(facts, lxdFacts, 'members'), ({ status }) => status === 'online', [
+    ...count('members', currentList(facts, lxdFacts, 'members'), ({ status }) => status === 'online', [
       'servers are online',
       'server is online',
     ]),
     ...verifyHosts(facts),
-    ...count(facts.reachability(bmcFacts), ({ up }) => up, ['BMCs answer', 'BMC answers'], describeMissingBmcs(facts)),
-    ...count(
-      instances,
-      isRunning,
-      ['instances run', 'instance runs'],
+    ...count('hardware', facts.reachability(bmcFacts), ({ up }) => up, [
+      'BMCs answer',
+      'BMC answers',
+      describeMissingBmcs(facts),
+    ]),
+    ...count('instances', instances, isRunning, [
+      'instances run',
+      'instance runs',
       affected.length > 0 ? `, ${affected.length} of them affected by a fault` : '',
-    ),
+    ]),
     ...count(
+      'instances',
       withInterfaces,
       (instance) => isRunning(instance) && instance.nics.some(({ addresses }) => addresses.length > 0),
       ['instances have an address', 'instance has an address'],
     ),
     ...count(
+      'storage',
       ceph.flatMap(({ osds = [] }) => osds),
       isOsdUp,
       ['OSDs are up', 'OSD is up'],
     ),
     ...count(
+      'storage',
       ceph.flatMap(({ pools = [] }) => pools),
       ({ inactivePgs }) => inactivePgs === 0,
       ['Ceph pools serve all data', 'Ceph pool serves all data'],
     ),
     ...count(
+      'network',
       ports,
       ({ chassis, instanceUuid, state }) => chassis !== undefined && state === 'up' && runningUuids.has(instanceUuid),
       ['OVN ports are bound and up', 'OVN port is bound and up'],
     ),
-    ...count(currentList(facts, ovnFacts, 'gateways'), ({ active }) => active, [
+    ...count('network', currentList(facts, ovnFacts, 'gateways'), ({ active }) => active, [
       'networks have a gateway',
       'network has a gateway',
     ]),
-    ...count(sessions, ({ established }) => established, ['BGP sessions are up', 'BGP session is up'], ofRouters),
-    ...count(
-      providers,
-      ({ withRoutes }) => withRoutes?.received.length && withRoutes.advertised.length,
-      ['sessions with providers exchange routes', 'session with a provider exchanges routes'],
+    ...count('routing', sessions, ({ established }) => established, [
+      'BGP sessions are up',
+      'BGP session is up',
       ofRouters,
-    ),
-    ...count(dnsServers(facts), ({ server }) => server.hasAnswered, ['DNS servers answer', 'DNS server answers']),
-    ...count(backendsOf(facts), ({ servers }) => servers.some(({ isUp }) => isUp), [
+    ]),
+    ...count('routing', providers, ({ withRoutes }) => withRoutes?.received.length && withRoutes.advertised.length, [
+      'sessions with providers exchange routes',
+      'session with a provider exchanges routes',
+      ofRouters,
+    ]),
+    ...count('services', dnsServers(facts), ({ server }) => server.hasAnswered, [
+      'DNS servers answer',
+      'DNS server answers',
+    ]),
+    ...count('services', backendsOf(facts), ({ servers }) => servers.some(({ isUp }) => isUp), [
       'backends have a server',
       'backend has a server',
     ]),
-    ...count(probes, ({ condition }) => condition === 'passes', ['probes pass', 'probe passes']),
+    ...count('services', probes, ({ condition }) => condition === 'passes', ['probes pass', 'probe passes']),
   ];
 }

@@ -116,7 +116,11 @@ export interface UsageFacts {
   readonly sentBytes?: number | undefined;
   readonly readBytes?: number | undefined;
   readonly writtenBytes?: number | undefined;
+  /** The counters above begin with rackwatch's first read. These begin with the instance, and jump if a device does. */
+  readonly sinceStart?: Readonly<Record<UsageCounter, number>>;
 }
+
+export type UsageCounter = 'cpuSeconds' | 'receivedBytes' | 'sentBytes' | 'readBytes' | 'writtenBytes';
 
 export interface NicFacts {
   readonly device: string;

@@ -11,7 +11,7 @@ import { isWorseThanCause } from '../../verdict/findings/relate-findings.ts';
 import { isOutageIncident } from '../../verdict/incidents/incidents.ts';
 import type { Acceptance } from '../../verdict/silences/acceptances/acceptance.ts';
 import { acceptWith } from '../../verdict/silences/acceptances/command.ts';
-import { type End, formatEnd, isEndOfDay, MAX_DAYS_UNTIL_END } from '../../verdict/silences/acceptances/until.ts';
+import { type End, MAX_DAYS_UNTIL_END } from '../../verdict/silences/acceptances/until.ts';
 import { type Page, usePage } from '../context.ts';
 import { relativeTo } from '../urls.ts';
 import { type Children, Time } from './basics.tsx';
@@ -191,12 +191,14 @@ export function EndAcceptance({ finding }: { readonly finding: DatedFinding }) {
   return <EndAcceptances of={[finding, ...effects]} />;
 }
 
-const until = ({ endsWithFault, untilMs }: End) =>
-  endsWithFault || isEndOfDay(untilMs) ? formatEnd({ untilMs, endsWithFault }) : <Time atMs={untilMs} />;
+const until = ({ endsWithFault, untilMs }: End) => [
+  endsWithFault && 'it ends, at most until ',
+  <Time atMs={untilMs} />,
+];
 
-export const AcceptedUntil = (end: End & Pick<Acceptance, 'endsAfterRecovery'>) => (
+export const AcceptedUntil = (end: End & Pick<Acceptance, 'endsAfterRecovery' | 'by'>) => (
   <p class="soft">
-    Accepted until {until(end.endsAfterRecovery ? { untilMs: end.untilMs } : end)}
+    Accepted {end.by && `by ${end.by} `}until {until(end.endsAfterRecovery ? { untilMs: end.untilMs } : end)}
     {end.endsAfterRecovery && `. ${AFTER_RECOVERY}`}
   </p>
 );

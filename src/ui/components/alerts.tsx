@@ -22,7 +22,7 @@ function Runbook({ annotations, labels }: ActiveAlert) {
         Runbook
       </a>
     );
-  return faultsByName.has(name) ? <RunbookLink check={name} /> : null;
+  return faultsByName.has(name) ? <RunbookLink of={{ check: name }} /> : null;
 }
 
 /** The firing alerts with these labels that have no card, the most severe first. Nothing is rendered if there are none. */

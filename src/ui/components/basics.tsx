@@ -1,4 +1,6 @@
-import type { ComponentChildren, JSX } from 'preact';
+import { type ComponentChildren, createContext, type JSX } from 'preact';
+import { useContext } from 'preact/hooks';
+import { localOffset } from '../../archive/calendar.ts';
 import { formatDuration, formatTime, formatValue, type TimeStyle } from '../../usage/format.ts';
 import type { Unit } from '../../usage/measures.ts';
 import type { Look } from '../../verdict/incidents/states/looks.ts';
@@ -64,15 +66,20 @@ export const Name = ({
   </Link>
 );
 
-/** The script replaces the text by the time in the viewer's zone. */
-export function Time({ atMs, style = 'moment' }: { readonly atMs: number; readonly style?: TimeStyle }) {
+/** Below it, times are in the zone of the host, which the page must name. */
+export const InHostZone = createContext(false);
+
+/** The properties of an element with a time. The script replaces its text by the time in the viewer's zone. */
+export function useTime(atMs: number, style: TimeStyle, prefix?: string) {
   const { nowMs } = useVisit();
-  return (
-    <span data-time={Math.round(atMs)} data-style={style}>
-      {formatTime(style, atMs, nowMs)} UTC
-    </span>
-  );
+  if (useContext(InHostZone)) return { children: (prefix ?? '') + formatTime(style, atMs, nowMs, localOffset) };
+  const children = `${prefix ?? ''}${formatTime(style, atMs, nowMs)} UTC`;
+  return { 'data-time': Math.round(atMs), 'data-style': style, 'data-prefix': prefix, children };
 }
+
+export const Time = ({ atMs, style = 'moment' }: { readonly atMs: number; readonly style?: TimeStyle }) => (
+  <span {...useTime(atMs, style)} />
+);
 
 export function Since({ atMs }: { readonly atMs: number }) {
   const elapsedMs = useVisit().nowMs - atMs;

@@ -5,7 +5,7 @@ import { lookOf } from '../../verdict/incidents/states/looks.ts';
 import { adviceOf, needsAction } from '../../verdict/text/advice.ts';
 import type { IncidentParts } from '../../verdict/text/description.ts';
 import { usePage } from '../context.ts';
-import { urlOf, urlOfThing } from '../urls.ts';
+import { type RunbookSubject, runbookUrl, urlOfThing } from '../urls.ts';
 import { Accept, AcceptRemoval, EndAcceptance, MutedUntil } from './accept.tsx';
 import { Card, joined, Link, Mark, Since } from './basics.tsx';
 
@@ -13,8 +13,8 @@ interface OfFinding {
   readonly finding: DatedFinding;
 }
 
-export const RunbookLink = ({ check }: { readonly check: string }) => (
-  <Link class="button" to={urlOf('runbooks', check)} aria-label={`${check} runbook`}>
+export const RunbookLink = ({ of }: { readonly of: RunbookSubject }) => (
+  <Link class="button" to={runbookUrl(of)} aria-label={`${of.check} runbook`}>
     Runbook
   </Link>
 );
@@ -48,7 +48,8 @@ export function EvidenceAge({ of }: { readonly of: readonly DatedFinding[] }) {
   if (!old) return null;
   return (
     <p class="soft">
-      Last read {formatDuration(atMs - old.readAtMs)} ago. <Link to="monitoring">Later reads have failed.</Link>
+      {atMs - old.readAtMs >= 1000 && `Last read ${formatDuration(atMs - old.readAtMs)} ago. `}
+      <Link to="monitoring">{atMs - old.readAtMs >= 1000 ? 'Later reads have' : 'The last read has'} failed.</Link>
     </p>
   );
 }
@@ -72,7 +73,7 @@ export const Details = ({ finding: { details = [] }, hint }: OfFinding & { reado
 
 function FindingRow({ finding }: OfFinding) {
   const { facts, findings, states } = usePage();
-  const { cause, check, sinceMs, text } = finding;
+  const { cause, sinceMs, text } = finding;
   const causing = cause && findings.find((other) => other.check === cause.check && other.thing === cause.thing);
   const hasAction = !causing && affectsState(finding) && needsAction({ ...finding, cause: finding });
   const hint = hasAction ? adviceOf([finding], finding.hint).hint : finding.hint;
@@ -92,7 +93,7 @@ function FindingRow({ finding }: OfFinding) {
         {hasAction && <Action causes={[finding]} hint={finding.hint} />}
       </div>
       <div class="actions">
-        <RunbookLink check={check} />
+        <RunbookLink of={finding} />
         <Accept findings={[finding]} />
         <AcceptRemoval findings={[finding]} />
         <EndAcceptance finding={finding} />
@@ -181,7 +182,7 @@ export function Effects({ findings }: { readonly findings: readonly DatedFinding
           {group.length > 1 && <p class="soft">{joined([...names, rest], ', ')}</p>}
           <EvidenceAge of={group} />
         </div>
-        <Link class="soft" to={urlOf('runbooks', first.check)} aria-label={`${first.check} runbook`}>
+        <Link class="soft" to={runbookUrl(first)} aria-label={`${first.check} runbook`}>
           Runbook
         </Link>
       </li>

@@ -58,7 +58,7 @@ function Summary({ incident }: OfIncident) {
         {needsAction(incident) && <Action causes={causes} hint={incident.hint} />}
       </div>
       <div class="actions">
-        <RunbookLink check={cause.check} />
+        <RunbookLink of={cause} />
         {!cause.isUnconfirmed && <Accept findings={[...causes, ...effects]} />}
         <AcceptRemoval findings={causes} />
         <EndAcceptances of={acceptances} />

@@ -5,6 +5,7 @@ import { isFine, lookOf } from '../../verdict/incidents/states/looks.ts';
 import { listUnjudgedAlerts } from '../../verdict/text/caveats.ts';
 import { version } from '../../version.ts';
 import { type Content, type Page, useVisit } from '../context.ts';
+import { icons } from '../icon.ts';
 import { wordOf } from '../looks.ts';
 import { listTabs } from '../tabs.ts';
 import { changeQuery, relativeTo } from '../urls.ts';
@@ -12,6 +13,9 @@ import { joined, Link, Mark } from './basics.tsx';
 import { DemoBanner } from './demo-banner.tsx';
 
 const AUTO_REFRESH_SECONDS = 5;
+
+/** A browser needs it when it can no longer load a file. */
+const LOST_ICON = `data:image/svg+xml,${encodeURIComponent(icons.get('unknown.svg') ?? '')}`;
 
 export function lookOfCluster(page: Page | undefined): Look {
   if (!page || page.isOutdated) return 'unknown';
@@ -148,9 +152,7 @@ export function Layout(props: LayoutProps) {
       <body data-root={relativeTo(visit, '')}>
         {demo && <DemoBanner demo={demo} />}
         {!isKiosk && <Header {...props} />}
-        <p id="disconnected" class="warning" role="alert" hidden>
-          No connection to rackwatch: this page is out of date.
-        </p>
+        <p id="disconnected" class="warning" role="alert" data-icon={LOST_ICON} hidden />
         <main id="live" data-live>
           <Live {...props} />
         </main>

@@ -120,7 +120,7 @@ export function ProbeCard({ row: { probe, status } }: { readonly row: ProbeRow }
         </div>
         {finding && (
           <div class="actions">
-            <RunbookLink check={(root ?? finding).check} />
+            <RunbookLink of={root ?? finding} />
             <Accept findings={[finding]} />
           </div>
         )}

@@ -1,15 +1,20 @@
 import { overlapMs, type Period } from '../../archive/calendar.ts';
 import { plural } from '../../checks/framework/finding.ts';
-import { formatDuration, formatTime } from '../../usage/format.ts';
+import { formatDuration } from '../../usage/format.ts';
 import type { Span } from '../../verdict/history/history.ts';
 import { lookOf, rankOfLook } from '../../verdict/incidents/states/looks.ts';
 import { wordOf } from '../looks.ts';
+import { useTime } from './basics.tsx';
 
 /** In percent of the bar: a few pixels on a phone. */
 const MIN_WIDTH = 0.5;
 
+const Title = ({ atMs, prefix }: { readonly atMs: number; readonly prefix: string }) => (
+  <title {...useTime(atMs, 'moment', prefix)} />
+);
+
 /** The worst states are drawn last and with a minimum width, so that the shortest outage is visible. */
-export function stateBar(periods: readonly (Period & Span)[], within: Period, nowMs: number) {
+export function stateBar(periods: readonly (Period & Span)[], within: Period) {
   const percentAt = (atMs: number) =>
     (100 * overlapMs(within, { fromMs: 0, toMs: atMs })) / (within.toMs - within.fromMs);
   const faulty = periods.filter((period) => lookOf(period) !== 'ok');
@@ -24,9 +29,7 @@ export function stateBar(periods: readonly (Period & Span)[], within: Period, no
       const text = `${wordOf(lookOf(period))} for ${formatDuration(toMs - fromMs)} from `;
       return (
         <rect class={lookOf(period)} x={`${x.toFixed(2)}%`} width={`${width.toFixed(2)}%`} height="100%">
-          <title data-time={Math.round(fromMs)} data-style="moment" data-prefix={text}>
-            {`${text}${formatTime('moment', fromMs, nowMs)} UTC`}
-          </title>
+          <Title atMs={fromMs} prefix={text} />
         </rect>
       );
     });

@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { formatCount } from '../../usage/format.ts';
 import { type Page, usePage, type Visit } from '../context.ts';
 import { readingNote } from '../past/reading-note.tsx';
+import { containsAll, searchWords } from '../search-words.ts';
 import { changeQuery } from '../urls.ts';
 import { Card, Link, Unknown } from './basics.tsx';
 
@@ -18,7 +19,7 @@ export interface Column<Row> {
   readonly cell?: (row: Row) => ComponentChildren;
   /** `number` is aligned to the right. It and `graph` are first sorted from high to low. `prose` wraps. */
   readonly kind?: 'number' | 'graph' | 'text' | 'prose' | 'days';
-  /** Only shown on wide screens. */
+  /** On a phone, it follows the other columns. */
   readonly isExtra?: boolean;
   readonly help?: string;
   /** Its values are names of servers. It is left out if they all name the only one. */
@@ -47,14 +48,6 @@ interface TableProps<Row> {
 
 const PAGE_SIZE = 50;
 
-export const searchWords = ({ query }: Visit): readonly string[] =>
-  (query.get('q') ?? '').toLowerCase().split(/\s+/).filter(Boolean);
-
-export function containsAll(text: string, words: readonly string[]): boolean {
-  const lower = text.toLowerCase();
-  return words.every((word) => lower.includes(word));
-}
-
 /** A card with a table. Its filter, order and page are in the address. Nothing is rendered without rows. */
 export function Table<Row>({
   aside,
@@ -80,8 +73,9 @@ export function Table<Row>({
     textOf && words.length > 0 ? table.rows.filter((row) => containsAll(textOf(row), words)) : table.rows;
   const columns = table.columns.filter((column) => isInformative(column, table.rows, visit));
   const controls = controlsOf(visit, id, table.pageSize ?? PAGE_SIZE);
-  const sorted = limit === undefined ? sortRows(matching, columns, controls.order) : matching;
-  const first = limit === undefined ? controls.firstRow(sorted.length) : 0;
+  const sorting = limit === undefined ? controls : undefined;
+  const sorted = sortRows(matching, columns, sorting?.order ?? '');
+  const first = sorting?.firstRow(sorted.length) ?? 0;
   const content = (
     <>
       {children}
@@ -89,13 +83,13 @@ export function Table<Row>({
       <div class="scroll">
         <table aria-label={title}>
           <thead>
-            <tr>{columns.map((column) => headerCell(column, limit === undefined ? controls : undefined))}</tr>
+            <tr>{columns.map((column) => headerCell(column, sorting))}</tr>
           </thead>
-          <tbody>{sorted.slice(first, first + (limit ?? controls.size)).map((row) => bodyRow(row, columns))}</tbody>
+          <tbody>{bodyRows(sorted.slice(first, first + (limit ?? controls.size)), columns, sorting?.order)}</tbody>
         </table>
       </div>
       {sorted.length === 0 && <p class="empty">Nothing matches the filter.</p>}
-      {limit === undefined && sorted.length > controls.size && pager(controls, first, sorted.length)}
+      {sorting && sorted.length > controls.size && pager(controls, first, sorted.length)}
       {foot}
     </>
   );
@@ -153,8 +147,10 @@ function sortRows<Row>(rows: readonly Row[], columns: readonly Column<Row>[], or
   return known.map(({ row }) => row).concat(unknown);
 }
 
-const classOf = ({ isExtra, kind }: Pick<Column<never>, 'isExtra' | 'kind'>): string | undefined =>
-  isExtra ? `${kind ?? ''} extra`.trim() : kind;
+function classOf<Row>(column: Column<Row>, order = ''): string | undefined {
+  const place = keyOf(column) === order.replace(/^-/, '') ? 'sorted' : column.isExtra && 'extra';
+  return [column.kind, place].filter(Boolean).join(' ') || undefined;
+}
 
 function headerCell<Row>(column: Column<Row>, controls: Controls | undefined) {
   const [ascending, descending] = [keyOf(column), `-${keyOf(column)}`];
@@ -162,7 +158,7 @@ function headerCell<Row>(column: Column<Row>, controls: Controls | undefined) {
     controls?.order === ascending ? 'ascending' : controls?.order === descending ? 'descending' : undefined;
   const isDescendingNext = direction ? direction === 'ascending' : column.kind === 'number' || column.kind === 'graph';
   return (
-    <th scope="col" class={classOf(column)} title={column.help} aria-sort={direction}>
+    <th scope="col" class={classOf(column, controls?.order)} title={column.help} aria-sort={direction}>
       {column.subtitle && <small>{column.subtitle} </small>}
       {controls ? (
         <Link to={controls.sortUrl(isDescendingNext ? descending : ascending)}>{column.title}</Link>
@@ -173,21 +169,26 @@ function headerCell<Row>(column: Column<Row>, controls: Controls | undefined) {
   );
 }
 
-/** On a phone, a table with prose has no header, so its numbers need their titles. */
-const labelOf = <Row,>({ isExtra, kind, subtitle, title }: Column<Row>, columns: readonly Column<Row>[]) =>
-  !isExtra && (kind === 'number' || kind === 'graph') && columns.some((other) => other.kind === 'prose')
+/** On a phone, the cells of a table with prose are not below their headers, so some need their titles. */
+const labelOf = <Row,>({ isExtra, kind, subtitle, title }: Column<Row>) =>
+  kind === 'number' || kind === 'graph' || (isExtra && kind !== 'prose')
     ? [title, subtitle].filter(Boolean).join(', ')
     : undefined;
 
-const bodyRow = <Row,>(row: Row, columns: readonly Column<Row>[]) => (
-  <tr>
-    {columns.map((column) => (
-      <td class={classOf(column)} data-label={labelOf(column, columns)}>
-        {(column.cell ?? column.value)(row) ?? <Unknown />}
-      </td>
-    ))}
-  </tr>
-);
+function bodyRows<Row>(rows: readonly Row[], columns: readonly Column<Row>[], order?: string) {
+  const hasProse = columns.some(({ kind }) => kind === 'prose');
+  const cells = columns.map((column) => ({
+    show: column.cell ?? column.value,
+    attributes: { class: classOf(column, order), 'data-label': hasProse ? labelOf(column) : undefined },
+  }));
+  return rows.map((row) => (
+    <tr>
+      {cells.map(({ attributes, show }) => (
+        <td {...attributes}>{show(row) ?? <Unknown />}</td>
+      ))}
+    </tr>
+  ));
+}
 
 const pager = ({ pageUrl, size }: Controls, first: number, count: number) => (
   <div class="pager">

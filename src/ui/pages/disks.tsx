@@ -5,16 +5,16 @@ import { nameWithBay } from '../../model/hardware/drives/drives.ts';
 import { drivesNotVerified } from '../../model/hardware/drives/health.ts';
 import { copiesWithout } from '../../model/redundancy/services/pools.ts';
 import { formatCount, formatDuration, formatValue } from '../../usage/format.ts';
-import { worstLook } from '../../verdict/incidents/states/looks.ts';
+import { lookOf, worstLook } from '../../verdict/incidents/states/looks.ts';
 import { Accept } from '../components/accept.tsx';
 import { Card, Link, Mark, markedLine, NoneFound, Since, State } from '../components/basics.tsx';
-import { RunbookLink } from '../components/findings.tsx';
+import { Faults, RunbookLink } from '../components/findings.tsx';
 import { Filter, Heading } from '../components/heading.tsx';
 import { sparkline } from '../components/sparkline.tsx';
-import { containsAll, searchWords } from '../components/table.tsx';
 import { withCode } from '../components/with-code.tsx';
 import type { Page, View } from '../context.ts';
 import { useVisit } from '../context.ts';
+import { containsAll, searchWords } from '../search-words.ts';
 import type { DriveRow } from '../tables/drives.tsx';
 import { DriveTable, driveRows, driveUrl, showModel, textOfDrive, usersOf } from '../tables/drives.tsx';
 
@@ -81,7 +81,7 @@ function faultCard(page: Page, row: DriveRow) {
           </p>
         </div>
         <div class="actions">
-          <RunbookLink check={status.word === 'gone' ? 'DriveFailing' : finding.check} />
+          <RunbookLink of={status.word === 'gone' ? { check: 'DriveFailing' } : finding} />
           <Accept findings={[finding]} />
         </div>
       </div>
@@ -115,7 +115,12 @@ const bayCard = ([member, rows]: readonly [string, readonly DriveRow[]]) => (
 
 const MAX_CARDS = 6;
 
-function summarize(rows: readonly DriveRow[], nowMs: number) {
+/** The system knows of such a failure before SMART does, and does not say which disk it is. */
+const isOfArray = ({ check }: DatedFinding): boolean =>
+  check === 'HostArrayDegraded' || check === 'HostZfsPoolUnhealthy';
+
+function summarize(rows: readonly DriveRow[], { findings, nowMs }: Page) {
+  const arrays = findings.filter(isOfArray);
   const count = (word: string) => rows.filter(({ status }) => status.word === word).length;
   const faults = ['gone', 'failing', 'worn', 'too hot']
     .filter(count)
@@ -123,11 +128,11 @@ function summarize(rows: readonly DriveRow[], nowMs: number) {
   const serverCount = new Set(rows.map(({ member }) => member)).size;
   const oldestMs = Math.min(...rows.flatMap(({ smart }) => smart?.atMs ?? []));
   return {
-    look: rows.length === 0 ? 'unknown' : worstLook(rows.map(({ status }) => status.look)),
-    title: enumerate(faults) || 'Disks',
+    look: worstLook([...arrays.map(lookOf), ...rows.map(({ status }) => status.look), rows[0] ? 'ok' : 'unknown']),
+    title: enumerate(faults) || (arrays[0] ? capitalized(arrays[0].text) : 'Disks'),
     facts: [
       `${plural(rows.length, 'disk')}${serverCount > 1 ? ` in ${serverCount} servers` : ''}`,
-      count('works') > 0 && `${count('works')} without a fault`,
+      count('works') > 0 && `${count('works')} ${arrays[0] ? 'report no fault themselves' : 'without a fault'}`,
       count('not verified') > 0 && `${count('not verified')} not verified`,
       count('wear not verified') > 0 && `${count('wear not verified')} with unknown wear`,
       Number.isFinite(oldestMs) && `SMART data up to ${formatDuration(nowMs - oldestMs)} old`,
@@ -147,10 +152,11 @@ export const disks: View = (page) => {
   const unverified = drivesNotVerified(page.facts);
   const body = (
     <>
-      <Heading {...summarize(rows, page.nowMs)}>
+      <Heading {...summarize(rows, page)}>
         <Filter hint={page.app.config.sources['ceph'] ? 'Serial, model or OSD' : 'Serial or model'} />
         <StorageTabs />
       </Heading>
+      <Faults title="Arrays and pools" of={isOfArray} />
       {matching
         .filter(({ findings }) => findings.length > 0)
         .slice(0, MAX_CARDS)

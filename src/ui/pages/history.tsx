@@ -13,9 +13,10 @@ import { Card, Empty, State, Time } from '../components/basics.tsx';
 import { Events } from '../components/events.tsx';
 import { Filter, Heading } from '../components/heading.tsx';
 import { stateBar } from '../components/state-bar.tsx';
-import { containsAll, searchWords, Table } from '../components/table.tsx';
+import { Table } from '../components/table.tsx';
 import type { Page, View } from '../context.ts';
 import { partName, wordOf } from '../looks.ts';
+import { containsAll, searchWords } from '../search-words.ts';
 import { entryColumns } from '../tables/entries.tsx';
 
 interface Period extends Span {
@@ -44,7 +45,7 @@ function bars(page: Page) {
       <div class="bars">
         {scopes.map((scope) => [
           <span>{capitalized(scope === 'cluster' ? 'overall' : partName(page, scope))}</span>,
-          stateBar(periodsOf(page, scope), { fromMs: page.atMs - HISTORY_MS, toMs: page.atMs }, page.atMs),
+          stateBar(periodsOf(page, scope), { fromMs: page.atMs - HISTORY_MS, toMs: page.atMs }),
         ])}
         <svg class="axis" aria-hidden="true">
           {timeAxis(page.atMs - HISTORY_MS, HISTORY_MS)}

@@ -23,9 +23,10 @@ import { Filter, Heading, Ranges } from '../components/heading.tsx';
 import { InstanceTabs } from '../components/instance-tabs.tsx';
 import { Paths } from '../components/path.tsx';
 import { PlannedWork, PlanWork } from '../components/planned-work.tsx';
-import { type Column, searchWords, Table } from '../components/table.tsx';
+import { type Column, Table } from '../components/table.tsx';
 import { Uptime, uptimeColumns } from '../components/uptime.tsx';
 import { lastSeen, type Page, projectNote, rangeOf, serverNote, type View } from '../context.ts';
+import { searchWords } from '../search-words.ts';
 import { copyColumns, describeCopiesOf } from '../tables/copies.tsx';
 import { Exceptions } from '../tables/exceptions.tsx';
 import {
@@ -113,12 +114,14 @@ function describeInstance(page: Page, instance: InstanceFacts) {
   );
   const copies = listCopies(page.facts, page.atMs).find((one) => one.id === id);
   const { word } = instanceStatus(page, instance);
+  const macAddresses = instance.nics.flatMap(({ hwaddr }) => hwaddr ?? []);
   const uptime = word === 'running' && lastUsedAt ? ` for ${formatDuration(page.atMs - 1000 * lastUsedAt)}` : '';
   return [
     kind && (kind === 'container' ? 'Container' : 'Virtual machine'),
     [word, uptime, serverNote(page, member) && [' on ', <Link to={urlOf('servers', member)}>{member}</Link>]],
     evacuateOrigin !== undefined && evacuateOrigin !== member && `evacuated from ${evacuateOrigin}`,
     addressesOfInstance(instance).slice(0, 4).join(', '),
+    macAddresses.length > 0 && `MAC ${macAddresses.slice(0, 4).join(', ')}`,
     used !== undefined &&
       `disk ${isStoppedMachine(instance) ? 'at most ' : ''}${formatValue('bytes', used)}${size === undefined ? '' : ` of ${formatValue('bytes', size)}`}${outlook?.forecast ? `, ${describeOutlook(outlook, page.atMs)}` : ''}`,
     ...(copies ? describeCopiesOf(copies, page.atMs) : []),

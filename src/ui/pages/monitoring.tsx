@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { capitalized } from '../../checks/framework/finding.ts';
-import type { Look } from '../../verdict/incidents/states/looks.ts';
+import type { Verified } from '../../model/watching/verified.ts';
+import { isFine, type Look, lookOf } from '../../verdict/incidents/states/looks.ts';
 import { Card, markedLine } from '../components/basics.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Heading } from '../components/heading.tsx';
@@ -39,9 +40,15 @@ export function listGaps({ verdict }: Page): readonly Gap[] {
   ];
 }
 
-const list = (look: Look, items: readonly (readonly [ComponentChildren, ComponentChildren?])[]) => (
-  <ul class="rows compact">{items.map(([text, second]) => markedLine(look, text, second))}</ul>
+const list = (items: readonly (readonly [Look, ComponentChildren, ComponentChildren?])[]) => (
+  <ul class="rows compact">{items.map((item) => markedLine(...item))}</ul>
 );
+
+function lookOfVerified({ verdict }: Page, { isComplete, part }: Verified): Look {
+  if (isComplete) return 'ok';
+  const look = lookOf(verdict.parts.find((one) => one.part === part) ?? verdict);
+  return isFine(look) ? 'info' : look;
+}
 
 export const monitoring: View = (page) => {
   const gaps = listGaps(page);
@@ -59,10 +66,7 @@ export const monitoring: View = (page) => {
           {verified.length === 0 ? (
             <p class="empty">Nothing could be verified. Check the targets below for errors.</p>
           ) : (
-            list(
-              'ok',
-              verified.map((text) => [text]),
-            )
+            list(verified.map((one) => [lookOfVerified(page, one), one.text]))
           )}
         </Card>
         <Card title="What is not monitored" id="gaps">
@@ -70,8 +74,8 @@ export const monitoring: View = (page) => {
             <p class="empty">No known gaps in monitoring.</p>
           ) : (
             list(
-              'unknown',
               gaps.map(({ alerts, reason, remedy, subject }) => [
+                'unknown',
                 <span title={alerts?.join(', ')}>{withCode(subject)}</span>,
                 [reason && ['Reason: ', withCode(reason), <br />], withCode(remedy)],
               ]),

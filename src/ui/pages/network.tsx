@@ -15,9 +15,11 @@ import { projectNote, type View } from '../context.ts';
 import { ovnItems } from '../rack/network-items.ts';
 import { virtualRouterItem } from '../rack/router-cards.ts';
 import { componentItem, countPorts } from '../rack/switch-cards.ts';
+import { containsAll, searchWords } from '../search-words.ts';
 import {
   portColumns,
   portRows,
+  routerColumn,
   routerColumns,
   routerRows,
   sessionColumns,
@@ -42,6 +44,10 @@ import { instanceUrl } from '../urls.ts';
 
 export const networks: View = (page) => {
   const [rows, routers, switches, links] = [networkRows(page), routerRows(page), switchRows(page), linkRows(page)];
+  const words = searchWords(page);
+  const sessions = (words.length > 0 ? routers.flatMap(sessionRows) : []).filter(({ peer }) =>
+    containsAll([peer.description, peer.hostname, peer.name].join(' '), words),
+  );
   const ovn = ovnItems(page.facts, page.app.evaluator.serverMembers);
   const body = (
     <>
@@ -62,6 +68,7 @@ export const networks: View = (page) => {
         <Table id="routers" title="Routers" rows={routers} columns={routerColumns(page)} textOf={({ id }) => id} />
         <Table id="switches" title="Switches" rows={switches} columns={switchColumns(page)} textOf={({ id }) => id} />
       </div>
+      <Table id="sessions" title="BGP sessions" rows={sessions} columns={[routerColumn, ...sessionColumns(page)]} />
       <Table
         id="links"
         title={page.onlyServer ? 'Links' : 'Server links'}

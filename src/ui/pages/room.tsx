@@ -6,11 +6,11 @@ import { hostSizes } from '../../model/members/hosts.ts';
 import { type Allocation, poolRooms, roomAfterLoss, serverAllocations } from '../../model/members/room.ts';
 import { type LxdFacts, lxdFacts } from '../../sources/lxd/facts.ts';
 import { formatValue } from '../../usage/format.ts';
-import { Bar, Name, showValue } from '../components/basics.tsx';
+import { Bar, Empty, Link, Name, showValue } from '../components/basics.tsx';
 import { Heading } from '../components/heading.tsx';
 import { InstanceTabs } from '../components/instance-tabs.tsx';
 import { type Column, Table } from '../components/table.tsx';
-import { type Page, serverNames, serverNote, type View } from '../context.ts';
+import { lastSeen, type Page, serverNames, serverNote, type View } from '../context.ts';
 import { urlOf, withQuery } from '../urls.ts';
 
 interface Row {
@@ -131,9 +131,10 @@ const columnsOf = (page: Page, lost: string | undefined): readonly Column<Row>[]
     value: ({ allocation }) => allocation?.allocated,
     cell: ({ allocation, unit }) => showValue(unit, allocation?.allocated),
   },
-  { title: 'Of the total', kind: 'number', value: shareOf, cell: showAllocatedShare },
+  { title: 'Of the total', kind: 'number', isExtra: true, value: shareOf, cell: showAllocatedShare },
   {
     title: 'Without a limit',
+    isExtra: true,
     kind: 'number',
     help: 'Instances or volumes that are not part of the allocated sum',
     value: ({ allocation }) => allocation?.unlimited,
@@ -141,6 +142,7 @@ const columnsOf = (page: Page, lost: string | undefined): readonly Column<Row>[]
   {
     title: `Free without ${lost}`,
     key: 'left',
+    isExtra: true,
     kind: 'number',
     help: 'What stays free after the loss of the largest server, once its instances have moved',
     value: ({ left }) => left,
@@ -187,6 +189,12 @@ export const room: View = (page) => {
       <Heading title="Room" note={page.onlyServer ? undefined : plural(serverNames(page).length, 'server')}>
         <InstanceTabs current="room" />
       </Heading>
+      {lastSeen(page, 'instances') && (
+        <Empty>
+          The instances were {lastSeen(page, 'instances')}, so some values are unknown. See the{' '}
+          <Link to="monitoring">Monitoring</Link> page.
+        </Empty>
+      )}
       <Table
         title="Room"
         hidesTitle

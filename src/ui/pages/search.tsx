@@ -10,13 +10,13 @@ import { isFine } from '../../verdict/incidents/states/looks.ts';
 import { Empty, Link, State } from '../components/basics.tsx';
 import type { Status } from '../components/columns.tsx';
 import { Filter, Heading } from '../components/heading.tsx';
-import { containsAll, searchWords } from '../components/table.tsx';
 import type { Page, View } from '../context.ts';
 import { statusOfLook } from '../looks.ts';
 import { hardwareItems } from '../rack/hardware-items.ts';
 import { sessionStatus } from '../rack/router-cards.ts';
 import { portStatus } from '../rack/switch-cards.ts';
-import { portRows, routerRows, sessionRows, switchRows } from '../tables/devices.tsx';
+import { containsAll, searchWords } from '../search-words.ts';
+import { portRows, routerRows, sessionRows, statusOfPart, switchRows } from '../tables/devices.tsx';
 import { driveRows, driveUrl } from '../tables/drives.tsx';
 import { addressesOfInstance, hasWords, instanceStatus, listInstances } from '../tables/instances.tsx';
 import { linkRows, networkRows, textOfNetwork } from '../tables/network.tsx';
@@ -110,7 +110,7 @@ const listNetworks = (page: Page): readonly Match[] => [
       name: peer.description ?? peer.name,
       url,
       aliases: [peer.name],
-      status: { look: page.states.of(sessionThing(row.id, peer)), word: sessionStatus(peer) },
+      status: statusOfPart(page, sessionThing(row.id, peer), sessionStatus(peer)),
     }));
     return [
       {
@@ -130,7 +130,7 @@ const listNetworks = (page: Page): readonly Match[] => [
       name: port.ifName,
       url,
       aliases: [port.ifAlias],
-      status: { look: page.states.of(thing), word: portStatus(port) },
+      status: statusOfPart(page, thing, portStatus(port)),
     }));
     return [{ kind: 'switch', name: row.id, url, status: row.status }, ...ports];
   }),

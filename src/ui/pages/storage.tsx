@@ -11,9 +11,10 @@ import { Chart, Charts } from '../components/chart.tsx';
 import { Events } from '../components/events.tsx';
 import { Faults } from '../components/findings.tsx';
 import { Filter, Heading, Ranges } from '../components/heading.tsx';
-import { containsAll, searchWords, Table } from '../components/table.tsx';
+import { Table } from '../components/table.tsx';
 import { serverNote, type View } from '../context.ts';
 import { storageItems } from '../rack/storage-items.ts';
+import { containsAll, searchWords } from '../search-words.ts';
 import { DriveTable, driveRows } from '../tables/drives.tsx';
 import { Arrays, Filesystems } from '../tables/hosts.tsx';
 import { InstancesOf } from '../tables/instances.tsx';
@@ -74,7 +75,7 @@ export const storage: View = (page) => {
         textOf={({ pool }) => `${pool.name} ${pool.driver}`}
       />
       <Charts>
-        <Chart title="Ceph latency" lines={[['osdLatency', WHOLE]]} />
+        <Chart title="Ceph latency" lines={[['osdLatency', WHOLE]]} by="disk" />
         <Chart title="Ceph operations" lines={[['osdOperations', WHOLE]]} />
         <Chart title="Ceph used" lines={[['osdUsed', WHOLE]]} limit={size} note={ofBytes(size)} />
       </Charts>

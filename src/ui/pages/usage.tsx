@@ -30,7 +30,9 @@ function usageNameColumn(page: Page, { by, unreadMs }: Pick<UsageTable, 'by' | '
     title: by === 'project' ? 'Project' : 'Name',
     value: ({ name, project }) => name ?? project,
     cell({ isDeleted, name, project, unreadMs: ofRow }) {
-      const gap = ofRow - unreadMs >= MIN_UNREAD_MS && `no data for ${formatDuration(ofRow)}`;
+      const gap =
+        ofRow - unreadMs >= MIN_UNREAD_MS &&
+        `no data for ${unreadMs >= MIN_UNREAD_MS ? 'another ' : ''}${formatDuration(ofRow - unreadMs)}`;
       const note = [name && projectNote(page, project), isDeleted && 'deleted', gap].filter(Boolean).join(' · ');
       let url = changeQuery(page, { group: undefined, project, page: undefined });
       if (name) url = isDeleted ? withQuery('history', { q: name }) : keepRange(page, instanceUrl({ name, project }));
@@ -44,9 +46,10 @@ function usageNameColumn(page: Page, { by, unreadMs }: Pick<UsageTable, 'by' | '
 }
 
 const usageValueColumns = usageColumns.map(
-  ({ key, title }): Column<UsageRow> => ({
+  ({ key, title }, index): Column<UsageRow> => ({
     title,
     kind: 'number',
+    isExtra: index > 1,
     ...(sortKeys[key] && { key: sortKeys[key] }),
     ...(help[key] && { help: help[key] }),
     value: (row) => row[key],

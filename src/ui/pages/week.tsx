@@ -10,7 +10,7 @@ import type { Outlook } from '../../report/spaces.ts';
 import { findWeek, weekAt, weekBefore } from '../../report/weeks.ts';
 import { formatDate, formatExpiry } from '../../report/words.ts';
 import { formatDuration, formatTime } from '../../usage/format.ts';
-import { Card, Link, More, State } from '../components/basics.tsx';
+import { Card, InHostZone, Link, More, State } from '../components/basics.tsx';
 import { type Named, nameColumn, stateColumn } from '../components/columns.tsx';
 import { RunbookLink } from '../components/findings.tsx';
 import { ForecastChart } from '../components/forecast.tsx';
@@ -60,8 +60,8 @@ const taskList = ({ facts }: Page, { todo, week }: Report, lines: readonly Line[
               <span class="soft">{detail}</span>
             </div>
             {check && (
-              <div class="extra">
-                <RunbookLink check={check} />
+              <div class="actions">
+                <RunbookLink of={{ check }} />
               </div>
             )}
           </li>
@@ -102,7 +102,7 @@ function timeline(report: Report) {
   const read = monitored.map((period) => ({ ...period, state: 'ok' as const }));
   return (
     <div class="timeline">
-      {stateBar([...read, ...periods], report, atMs)}
+      {stateBar([...read, ...periods], report)}
       {daysOf(report).map(({ fromMs }) => (
         <span>{formatTime('weekday', fromMs, atMs, localOffset)}</span>
       ))}
@@ -213,15 +213,19 @@ export const week: View = (page) => {
   if (query.has('week') && !wanted) return undefined;
   const report = reportOf(records, result, wanted);
   const { coverage, figures, period, sentence, todo } = digestOf(report);
+  // The days of the report are those of the host, so its times must be too.
   const body = (
-    <>
-      <Heading title={sentence} facts={[period, coverage]}>
+    <InHostZone.Provider value={true}>
+      <Heading
+        title={sentence}
+        facts={[period, `times in ${new Intl.DateTimeFormat().resolvedOptions().timeZone}`, coverage]}
+      >
         {weekChoice(page, report)}
       </Heading>
       {taskList(page, report, todo)}
       {figures.length > 0 && <div class="tiles">{figures.map(figureTile)}</div>}
       {tables(page, report)}
-    </>
+    </InHostZone.Provider>
   );
   return { title: 'Week', section: 'week', body };
 };

@@ -17,9 +17,11 @@ export const resources = {
 export type Resource = keyof typeof resources;
 export const resourceNames = Object.keys(resources) as readonly Resource[];
 
-/** Only the pages of servers have graphs of all resources. The other ones have that of the WAN. */
-export const chosenResource = ({ path, query }: Page): Resource =>
-  path.startsWith('servers') ? (resourceNames.find((name) => name === query.get('by')) ?? 'cpu') : 'network';
+/** Only the pages of servers have graphs of all resources. Storage has that of Ceph, and the others that of the WAN. */
+export function chosenResource({ path, query }: Page): Resource {
+  if (path.startsWith('servers')) return resourceNames.find((name) => name === query.get('by')) ?? 'cpu';
+  return path === 'storage' ? 'disk' : 'network';
+}
 
 export function momentUrl(page: Page, by: Resource, atMs: number): string {
   const range = rangeOf(page);

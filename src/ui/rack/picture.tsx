@@ -69,7 +69,7 @@ function drawServer(server: Server, isLost: boolean) {
     powered !== undefined && `power ${powered ? 'on' : 'off'}`,
     memory !== undefined && `memory ${memory}`,
     loadPerCpu !== undefined && `load ${loadPerCpu} per CPU`,
-    airCelsius !== undefined && `air ${airCelsius} °C`,
+    airCelsius !== undefined && `air ${airCelsius}\u00a0°C`,
   ];
   const restUrl = (kind: ItemKind | undefined) =>
     kind === 'instance' ? withQuery('instances', { server: name }) : urlOf('servers', name);

@@ -20,6 +20,8 @@ export interface DeviceRow<Facts> {
   readonly id: string;
   /** Empty while it does not answer. */
   readonly facts: Partial<Facts>;
+  /** Of its last answer. Their things stay listed, as unknown. */
+  readonly lastFacts: Partial<Facts>;
   readonly status: Status;
   readonly reason: string | undefined;
   readonly thing: Thing;
@@ -28,10 +30,10 @@ export interface DeviceRow<Facts> {
 function deviceRows<F extends object>(page: Page, source: FactsOf<F>, kind: ThingKind) {
   return page.facts.reachability(source).map(({ target: id, up }): DeviceRow<F> => {
     const thing = thingOf(kind, id);
-    const facts = (up && page.facts.of(source).find(({ target }) => target === id)?.facts) || {};
+    const lastFacts = page.facts.of(source).find(({ target }) => target === id)?.facts ?? {};
     const reason = up ? undefined : 'does not answer';
     const word = reason ?? countFaults(page.states.findingsOf(thing)) ?? 'up';
-    return { id, facts, reason, thing, status: { look: page.states.of(thing), word } };
+    return { id, facts: up ? lastFacts : {}, lastFacts, reason, thing, status: { look: page.states.of(thing), word } };
   });
 }
 
@@ -82,12 +84,23 @@ export interface SessionRow {
   readonly reason?: undefined;
 }
 
-export const sessionRows = ({ facts, id: router }: DeviceRow<FrrFacts>): readonly SessionRow[] =>
-  (facts.peers ?? []).map((peer) => ({ id: `${router}/${peer.vrf}/${peer.name}`, router, peer }));
+export const sessionRows = ({ id: router, lastFacts }: DeviceRow<FrrFacts>): readonly SessionRow[] =>
+  (lastFacts.peers ?? []).map((peer) => ({ id: `${router}/${peer.vrf}/${peer.name}`, router, peer }));
+
+export const routerColumn = nameColumn<SessionRow>(
+  ({ router }) => ({ name: router, url: urlOf('routers', router) }),
+  'Router',
+);
+
+/** @param word what the device last said about the thing */
+export const statusOfPart = ({ states }: Page, thing: Thing, word: string): Status => ({
+  look: states.of(thing),
+  word: states.isUnread(thing) ? 'unknown' : word,
+});
 
 export const sessionColumns = (page: Page): readonly Column<SessionRow>[] => [
   { title: 'Peer', value: ({ peer }) => peer.description ?? peer.hostname ?? peer.name },
-  stateColumn(({ peer, router }) => ({ look: page.states.of(sessionThing(router, peer)), word: sessionStatus(peer) })),
+  stateColumn(({ peer, router }) => statusOfPart(page, sessionThing(router, peer), sessionStatus(peer))),
   { title: 'Address', kind: 'text', isExtra: true, value: ({ peer }) => peer.name },
   { title: 'VRF', kind: 'text', isExtra: true, value: ({ peer }) => (peer.vrf === 'default' ? undefined : peer.vrf) },
   { title: 'AS', kind: 'text', isExtra: true, value: ({ peer }) => peer.remoteAs },
@@ -108,7 +121,7 @@ export interface PortRow {
 /** Unused ports come last. */
 export function portRows(
   { facts }: Page,
-  { facts: { ports = [] }, id: name }: DeviceRow<SwitchFacts>,
+  { id: name, lastFacts: { ports = [] } }: DeviceRow<SwitchFacts>,
 ): readonly PortRow[] {
   const cables = new Map(findCables(facts).flatMap((cable) => (cable.switch === name ? [[cable.ifName, cable]] : [])));
   const isUnused = ({ cable, port }: PortRow) => Number(!port.isUp && !cable && !port.role);
@@ -125,7 +138,7 @@ export function portRows(
 
 export const portColumns = (page: Page): readonly Column<PortRow>[] => [
   { title: 'Port', value: ({ port }) => port.ifName },
-  stateColumn(({ port, thing }) => ({ look: page.states.of(thing), word: portStatus(port) })),
+  stateColumn(({ port, thing }) => statusOfPart(page, thing, portStatus(port))),
   { title: 'Description', kind: 'text', isExtra: true, value: ({ port }) => port.ifAlias || undefined },
   {
     title: 'Connected to',

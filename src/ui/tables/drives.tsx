@@ -57,7 +57,7 @@ export const driveUrl = ({ member, name }: Pick<Drive, 'member' | 'name'>): stri
 export const usersOf = ({ daemons, pool }: Drive): readonly string[] => (pool ? [...daemons, `pool ${pool}`] : daemons);
 
 export const textOfDrive = (row: DriveRow): string =>
-  [row.member, row.name, row.id, row.model, row.bay, row.device, row.status.word, ...usersOf(row)].join(' ');
+  [row.member, row.name, row.model, row.bay, row.device, row.status.word, ...usersOf(row)].join(' ');
 
 export const showModel = ({ media, model }: Drive) =>
   model && (

@@ -2,7 +2,7 @@ import type { Subject } from '../../archive/uptime.ts';
 import { listProbeTitles } from '../../checks/probes/titles.ts';
 import { MINUTE_MS } from '../../engine/units.ts';
 import { describeAffected, inWordsOf } from '../../report/words.ts';
-import { formatDuration } from '../../usage/format.ts';
+import { formatDuration, formatExactDuration } from '../../usage/format.ts';
 import type { LogEntry } from '../../verdict/history/log-entry.ts';
 import { lookOf } from '../../verdict/incidents/states/looks.ts';
 import { Link, Time } from '../components/basics.tsx';
@@ -17,9 +17,9 @@ type Entry = Omit<LogEntry, 'size'>;
 function showDuration({ fromMs, outages = [], toMs }: Entry, atMs: number) {
   const [allMs, outageMs] = [(toMs ?? atMs) - fromMs, outages.reduce((sum, one) => sum + one.toMs - one.fromMs, 0)];
   return [
-    toMs === undefined ? <b>{formatDuration(allMs)} so far</b> : formatDuration(allMs),
+    toMs === undefined ? <b>{formatDuration(allMs)} so far</b> : formatExactDuration(allMs),
     outages.length > 0 && allMs - outageMs >= MINUTE_MS && (
-      <span class="soft">, outage {formatDuration(outageMs)}</span>
+      <span class="soft">, outage {formatExactDuration(outageMs)}</span>
     ),
   ];
 }
@@ -30,6 +30,18 @@ export function entryColumns(page: Page, isSought?: (subject: Subject) => boolea
   const titles = listProbeTitles(result.input);
   return {
     start: { title: 'Start', value: ({ fromMs }) => fromMs, cell: ({ fromMs }) => <Time atMs={fromMs} /> },
+    end: {
+      title: 'End',
+      value: ({ toMs }) => toMs,
+      cell: ({ toMs }) =>
+        toMs === undefined ? (
+          ''
+        ) : (
+          <span class="end">
+            <Time atMs={toMs} />
+          </span>
+        ),
+    },
     duration: {
       title: 'Duration',
       value: ({ fromMs, toMs = atMs }) => toMs - fromMs,
@@ -51,7 +63,6 @@ export function entryColumns(page: Page, isSought?: (subject: Subject) => boolea
     runbook: {
       title: 'Runbook',
       kind: 'text',
-      isExtra: true,
       value: ({ check }) => check,
       cell: ({ check }) => <Link to={urlOf('runbooks', check)}>{check}</Link>,
     },

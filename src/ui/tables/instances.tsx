@@ -75,7 +75,7 @@ export function hasWords(instance: InstanceFacts, words: readonly string[]): boo
   const has = (word: string) =>
     (word.includes('/') ? instanceName(instance) : name).toLowerCase().includes(word) ||
     project.toLowerCase().includes(word) ||
-    (/^[\da-f.:/]+$/.test(word) &&
+    (/^(?![a-f]+$)[\da-f.:/]+$/.test(word) &&
       nics.some(
         ({ addresses, externalRoutes, hwaddr }) =>
           hwaddr?.toLowerCase().includes(word) ||

@@ -2,20 +2,55 @@ import { plural } from '../../checks/framework/finding.ts';
 import { countSeries, isUnexpected } from '../../engine/snapshot.ts';
 import type { TargetView } from '../../engine/target.ts';
 import { titleOnSingleServer } from '../../model/members/cluster-size.ts';
+import { listPrograms } from '../../model/services/programs.ts';
+import type { Thing } from '../../model/things.ts';
+import { dnsThing } from '../../model/things-of-facts.ts';
+import { dnsFacts } from '../../sources/dns/facts.ts';
 import { formatCount, formatDuration } from '../../usage/format.ts';
-import { rankOfLook } from '../../verdict/incidents/states/looks.ts';
+import { isFine, type Look, rankOfLook } from '../../verdict/incidents/states/looks.ts';
 import { showValue } from '../components/basics.tsx';
 import { type Status, stateColumn } from '../components/columns.tsx';
 import { type Column, Table } from '../components/table.tsx';
-import { usePage } from '../context.ts';
+import { type Page, usePage } from '../context.ts';
 
-function statusOf({ isOutdated, lastCycle, up }: TargetView): Status {
+interface Row extends TargetView {
+  readonly status: Status;
+  /** The faults of a service that the target has found silent. */
+  readonly faults: readonly string[];
+}
+
+/** By source and target. Reading such a target succeeds, and its result is that the service does not answer. */
+const silentServices = ({ facts }: Page): ReadonlyMap<string, Thing> =>
+  new Map([
+    ...listPrograms(facts).flatMap(({ answers, source, target, thing }) =>
+      answers ? [] : [[`${source} ${target}`, thing] as const],
+    ),
+    ...facts
+      .of(dnsFacts)
+      .flatMap(({ facts: { server }, target }) =>
+        !server || server.hasAnswered ? [] : [[`${dnsFacts.source} ${target}`, dnsThing(server)] as const],
+      ),
+  ]);
+
+/** @param silent the look of the service, if it does not answer */
+function statusOf({ isOutdated, lastCycle, up }: TargetView, silent: Look | undefined): Status {
   if (!lastCycle) return { look: 'unknown', word: 'not read yet' };
   if (isOutdated) return { look: 'unknown', word: 'not read recently' };
   if (!up) return { look: 'broken', word: 'down' };
+  if (silent) return isFine(silent) ? { look: 'off', word: 'not in use' } : { look: silent, word: 'down' };
   return lastCycle.outcomes.some(({ failure }) => isUnexpected(failure))
     ? { look: 'degraded', word: 'partly read' }
     : { look: 'ok', word: 'up' };
+}
+
+function listRows(page: Page, views: readonly TargetView[]): readonly Row[] {
+  const silent = silentServices(page);
+  const rows = views.map((view) => {
+    const thing = silent.get(`${view.source} ${view.target}`);
+    const faults = thing ? page.states.findingsOf(thing).map(({ text }) => text) : [];
+    return { ...view, faults: [...new Set(faults)], status: statusOf(view, thing && page.states.of(thing)) };
+  });
+  return rows.sort((a, b) => rankOfLook(a.status.look) - rankOfLook(b.status.look));
 }
 
 /** Groups the failed collectors by error, and names none if one error has made the whole target fail. */
@@ -31,17 +66,19 @@ function listFailures({ lastCycle, up }: TargetView) {
   );
 }
 
+const listErrors = (row: Row) => [...row.faults.map((text) => <p>{text}</p>), ...listFailures(row)];
+
 const TargetName = ({ source, target }: Pick<TargetView, 'source' | 'target'>) => (
   <>{usePage().onlyServer ? titleOnSingleServer(source, target) : target}</>
 );
 
-const columns: readonly Column<TargetView>[] = [
+const columns: readonly Column<Row>[] = [
   {
     title: 'Target',
     value: ({ source, target }) => `${source} ${target}`,
     cell: ({ source, target }) => [<TargetName source={source} target={target} />, <span class="soft"> {source}</span>],
   },
-  stateColumn(statusOf),
+  stateColumn(({ status }) => status),
   {
     title: 'Data age',
     key: 'age',
@@ -70,14 +107,14 @@ const columns: readonly Column<TargetView>[] = [
     value: ({ notes }) => notes?.[0],
     cell: ({ notes }) => notes?.map((note) => <p>{note}</p>),
   },
-  { title: 'Errors', kind: 'prose', value: (view) => listFailures(view).length || undefined, cell: listFailures },
+  { title: 'Errors', kind: 'prose', value: (row) => listErrors(row).length || undefined, cell: listErrors },
 ];
 
 /** The systems that rackwatch reads, those with errors first. */
 export function Targets({ views }: { readonly views: readonly TargetView[] }) {
-  const down = views.filter((view) => statusOf(view).word === 'down').length;
+  const rows = listRows(usePage(), views);
+  const down = rows.filter(({ status }) => status.word === 'down').length;
   const all = plural(views.length, 'target');
   const summary = down > 0 ? `${down} of ${all} ${down === 1 ? 'does' : 'do'} not answer.` : `${all}, none down.`;
-  const rows = views.toSorted((a, b) => rankOfLook(statusOf(a).look) - rankOfLook(statusOf(b).look));
   return <Table id="targets" title="Targets" aside={summary} rows={rows} columns={columns} />;
 }

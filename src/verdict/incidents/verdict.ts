@@ -15,7 +15,7 @@ import { partsOfSource } from '../../checks/watching/targets.ts';
 import { type ClusterPart, clusterParts } from '../../engine/cluster-part.ts';
 import type { Layer } from '../../model/watching/layers.ts';
 import { describeMissingBmcs } from '../../model/watching/not-verified/servers.ts';
-import { listVerified } from '../../model/watching/verified.ts';
+import { listVerified, type Verified } from '../../model/watching/verified.ts';
 import { relateFindings } from '../findings/relate-findings.ts';
 import { addStartTimes, withEarliestStarts } from '../findings/start-times.ts';
 import { type Acceptance, type AcceptanceList, isInForce } from '../silences/acceptances/acceptance.ts';
@@ -71,7 +71,7 @@ export interface Verdict {
   readonly availability: readonly Availability[];
   readonly layers: readonly Layer[];
   /** What was compared, with its numbers: `12 of 12 OSDs are up`. */
-  readonly verified: readonly string[];
+  readonly verified: readonly Verified[];
   readonly notVerified: readonly NotVerifiedItem[];
   /** The parts that a configured source covers or that have a finding, in the order of `clusterParts`. */
   readonly parts: readonly PartVerdict[];

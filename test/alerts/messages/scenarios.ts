@@ -26,7 +26,8 @@ interface Step {
 export function schedule({ steps }: Scenario, from: number, extraSeconds = 0): readonly Step[] {
   let at = from;
   return steps.map(({ act, afterSeconds }, index) => {
-    if (index > 0) at += Math.min(afterSeconds, FAULT_SECONDS) + (index === stepsOfFault(steps).length ? extraSeconds : 0);
+    if (index > 0)
+      at += Math.min(afterSeconds, FAULT_SECONDS) + (index === stepsOfFault(steps).length ? extraSeconds : 0);
     return { event: [at, act], isRepair: index >= stepsOfFault(steps).length };
   });
 }

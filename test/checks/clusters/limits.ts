@@ -32,7 +32,7 @@ export const createValues = (dice: Dice, { members }: Members): Values => ({
 export const limitsOfCluster = (values: Values): Partial<LimitFacts> => ({
   // No fault for LXD, because Ceph reports the usage of its own pools.
   poolUse: [{ name: 'remote', driver: 'ceph', usedRatio: 0.99 }],
-  projectUse: [{ project: 'shop', resource: 'memory', usedRatio: values.projectUse }],
+  projectUse: [{ project: 'shop', resource: 'memory', limit: 2 ** 33, usedRatio: values.projectUse }],
   imageUpdates: [{ project: 'default', at: NOW_SECONDS - values.imageDays * DAY_SECONDS }],
   certificates: [
     { kind: 'cluster', name: '', fingerprint: 'f00d', expiresAt: NOW_SECONDS + values.certificateDays * DAY_SECONDS },

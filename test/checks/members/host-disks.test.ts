@@ -65,7 +65,11 @@ test.each([
 
 test('a dataset shows no share, and proves no space in its pool', () => {
   const observed = withDisks([dataset('/', 5e9, 5e9)]);
-  expect(watch()(observed).verified.join()).not.toContain('system disk');
+  expect(
+    watch()(observed)
+      .verified.map(({ text }) => text)
+      .join(),
+  ).not.toContain('system disk');
   expect(rowsOf(renderAt('/servers/c', observed), 'File systems')).toEqual([['/ c', '4.7 GiB', '4.7 GiB']]);
 });
 

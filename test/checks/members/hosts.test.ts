@@ -33,7 +33,7 @@ test.each([
 
 test('a full disk does not explain a server that has died, and stays a fault when the member is back', () => {
   const read = watch();
-  expect(read({ ...lxd(), ...withDisks(full()) }).verified).toContain(
+  expect(read({ ...lxd(), ...withDisks(full()) }).verified.map(({ text }) => text)).toContain(
     '0 of 1 system disk has space, without those of a, b',
   );
   const dead = read({ ...lxd({}, { c: 'offline' }), node: [{ target: 'c', facts: {}, up: false }] });

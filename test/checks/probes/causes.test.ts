@@ -31,7 +31,7 @@ test('the second failed round is an outage of its own', () => {
       summary: `p/web at ${NAME} on a in the network n times out`,
     },
   ]);
-  expect(read({ results: [{}] }).verdict.verified).toContain('1 of 1 probe passes');
+  expect(read({ results: [{}] }).verdict.verified.map(({ text }) => text)).toContain('1 of 1 probe passes');
 });
 
 test('an instance whose service fails its probe has no tick, is down, and is named in the message', () => {
@@ -40,7 +40,9 @@ test('an instance whose service fails its probe has no tick, is down, and is nam
     'broken',
   );
   expect(result.verdict.availability).toContainEqual(expect.objectContaining({ name: 'p/web', condition: 'down' }));
-  expect(result.verdict.verified).toContain('1 of 1 instance runs, 1 of them affected by a fault');
+  expect(result.verdict.verified.map(({ text }) => text)).toContain(
+    '1 of 1 instance runs, 1 of them affected by a fault',
+  );
   expect(listMessages(result)).toMatchObject([
     { labels: { thing: `probe.${NAME}` }, summary: expect.stringContaining(`p/web at ${NAME}`) },
   ]);

@@ -31,3 +31,18 @@ test('a loss that was only survivable during a short time is not reported', asyn
 test('the share of the day is a limit', async () => {
   expect(await fillUp([0, 24, 3], { MemberLossNotSurvivable: 0.1 })).not.toEqual([]);
 });
+
+test.each([
+  [0.8, true],
+  [0.4, false],
+])('with OSDs that are filled to %d, the loss of one is reported: %s', async (ratio, isReported) => {
+  const demo = await watchDemo({ only: ['ceph'] });
+  onTestFinished(demo.close);
+  for (let osd = 0; osd < 12; osd++) demo.state.faults.osdUsedRatios.set(osd, ratio);
+  for (const minutes of [2, 2, 61]) {
+    await passTimeTo(Date.now() + 60_000 * minutes);
+    await demo.scrape();
+  }
+  const firing = reportAlertsOf(demo.app)?.firing ?? [];
+  expect(firing.some(({ fault }) => fault.name === 'OsdLossNotSurvivable')).toBe(isReported);
+});

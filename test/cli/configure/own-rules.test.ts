@@ -32,7 +32,7 @@ test.each<[string, string | Buffer, string]>([
   ['an expression', example.replace('"shop"}', '"shop"'), ':5:15: groups.0.rules.0.expr: not valid PromQL'],
   ['a function', example.replace(/expr: .*/, 'expr: rat(up[5m])'), 'not valid PromQL'],
   ['a key', example.replace('labels:', 'label:'), ':7:9: groups.0.rules.0.label'],
-  ['a duration', example.replace('10m', '10 min'), ':6:14: groups.0.rules.0.for'],
+  ['a duration', example.replace('10m', '10 min'), ':6:14: groups.0.rules.0.for: not a duration such as 10m'],
   ['a template without quotes', example.replaceAll(/"\{\{(.*)"/g, '{{$1'), ':10:'],
   ['a list of rules', '- alert: A\n  expr: up\n', ':1:1'],
   ['the encoding', Buffer.from('# für\n', 'latin1'), 'UTF-8'],
@@ -45,4 +45,11 @@ test.each<[string, string | Buffer, string]>([
   expect([code, stderr]).toEqual([1, expect.stringContaining('rules.d/shop.yml')]);
   expect(stderr).toContain(problem);
   expect(read('alerts/rules.d/shop.yml')).toBe(example);
+});
+
+test('merge keys are valid, and all broken files are named at once', async () => {
+  const { configure, save } = setUp();
+  save('a.yml', 'groups:\n- name: a\n  rules:\n  - &first {alert: A, expr: up}\n  - {<<: *first, alert: B}\n');
+  for (const name of ['b.yml', 'c.yml']) save(name, 'rules: []');
+  expect((await configure()).stderr.match(/\w\.yml/g)).toEqual(['b.yml', 'c.yml']);
 });

@@ -108,3 +108,17 @@ test('the room is that of preflight, and a pool follows its quota on the pages a
     /^CPU cores cluster,.*,144,289,201 %, overcommitted,0,/,
   );
 });
+
+test('the mean memory is right from the first seconds on, and after a restart', async () => {
+  const demo = await watch('lxd');
+  for (const step of [7, 16, 30, 'restart', 16, 20] as const) {
+    if (step === 'restart') await demo.restart();
+    else await passTimeTo(Date.now() + 1000 * step);
+    const [sample] = new Page(await demo.scrape()).find('rackwatch_instance_memory_used_bytes', { name: 'mail' });
+    const { records } = demo.app.evaluator;
+    const { input } = records.latest as LatestResult;
+    const table = usageTableOf(records, input, { period: periodOfRange('hour', input.nowMs), by: 'instance' });
+    const mean = table?.rows.find(({ name }) => name === 'mail')?.meanMemoryBytes;
+    if (step !== 7) expect(Number(mean) / Number(sample?.value), `${step}`).toBeCloseTo(1, 1);
+  }
+});

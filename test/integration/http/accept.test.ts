@@ -51,7 +51,11 @@ async function start({ hasLogin = true, isEnabled = true } = {}) {
 test('the button accepts its fault, and the page shows that at once', async () => {
   const { accepted, fields, get, post } = await start();
   const { headers, statusCode } = await post({ until: '2999-01-31' });
-  expect([statusCode, headers.location, accepted()]).toEqual([303, './', [fields.finding]]);
+  expect([statusCode, headers.location, accepted()]).toEqual([
+    303,
+    expect.stringMatching(/^\.\/\?done=/),
+    [fields.finding],
+  ]);
   expect(await get('/')).toContain('Accepted until 2999-01-31');
 });
 
@@ -108,11 +112,21 @@ test.each([
   const { get, page, post } = await start();
   const confirmationIn = (html: string) => /role="status".*?<\/p>/.exec(html)?.[0];
   expect(confirmationIn(page)).toBeUndefined();
-  await post(form);
-  expect(confirmationIn(await get('/'))).toMatch(text);
+  if ('revoke' in form) await post({ until: '1h' });
+  const url = String((await post(form)).headers.location).slice(1);
+  expect(confirmationIn(await get(url))).toMatch(text);
+  expect(confirmationIn(await get('/')), 'for other visitors').toBeUndefined();
   const later = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 60_000);
   onTestFinished(() => later.mockRestore());
-  expect(confirmationIn(await get('/'))).toBeUndefined();
+  expect(confirmationIn(await get(url))).toBeUndefined();
+});
+
+test('an acceptance names its author, and can only be ended once', async () => {
+  const { get, post } = await start();
+  await post({ until: '1h' });
+  expect(await get('/')).toContain('Accepted by ann until');
+  expect((await post({ revoke: '' })).statusCode).toBe(303);
+  expect((await post({ revoke: '' })).body).toContain('This acceptance has already ended');
 });
 
 const browser = { ...login, accept: 'text/html,*/*' };

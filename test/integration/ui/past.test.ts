@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { disk } from '../../../src/archive/disk.ts';
-import { SummaryReader } from '../../../src/archive/summary.ts';
+import { ReadInTurns } from '../../../src/archive/in-turns.ts';
 import { Serving } from '../../archive/serving.ts';
 import { linksOf, rowsOf, textOf } from '../../ui/render.ts';
 import { instance, lxd } from '../../verdict/small-cluster.ts';
@@ -159,24 +159,18 @@ test.each([
     expect(cluster.page(`${path}?at=${text}&by=constructor`)).toContain(`The time in the URL ${sentence}`);
 });
 
-test.each([
-  ['day', '24 h'],
-  ['week', '7 d'],
-  ['month', '30 d'],
-  ['year', '1 y'],
-])('tables show and sort by the mean of the %s', (range, label) => {
+test.each(['day', 'week', 'month', 'year'])('tables show and sort by the mean of the %s', (range) => {
   const cluster = withPeak().run(20, [...quiet, guest('new', 'a')]);
-  const memories = (html: string) => rowsOf(html, 'Instances').map((row) => `${row[0]} ${row.at(-1)}`);
-  expect(memories(cluster.page('/instances?sort=-memory'))).toEqual([
-    'db p 30 B',
-    'web p 20 B',
-    'job p 10 B',
-    'new p –',
+  const now = rowsOf(cluster.page('/instances?sort=-memory'), 'Instances');
+  expect(now.map((row) => `${row[0]} ${row.at(-1)}`)).toEqual(['db p 30 B', 'web p 20 B', 'job p 10 B', 'new p –']);
+  const past = rowsOf(cluster.page(`/instances?sort=-memory&range=${range}`), 'Usage');
+  expect(past.map(([name, mean]) => `${name?.split(' ')[0]} ${mean}`)).toEqual([
+    'job 71 B',
+    'db 30 B',
+    'web 20 B',
+    'new –',
   ]);
-  const html = cluster.page(`/instances?sort=-memory&range=${range}`);
-  expect(memories(html)).toEqual(['job p 70 B', 'db p 30 B', 'web p 20 B', 'new p –']);
-  expect(textOf(html)).toContain(`${label} mean Memory`);
-  expect(rowsOf(cluster.page(`/?range=${range}`), 'Busiest instances')[0]).toEqual(['job p', '70 B']);
+  expect(rowsOf(cluster.page(`/?range=${range}`), 'Busiest instances')[0]).toEqual(['job p', '71 B']);
 });
 
 test('an update of a page reads no values again', () => {
@@ -189,7 +183,11 @@ test('an update of a page reads no values again', () => {
 });
 
 test('tables and graphs show a note while a large range is being read', () => {
-  const spy = vi.spyOn(SummaryReader.prototype, 'summary', 'get').mockReturnValue(undefined);
+  const spy = vi.spyOn(ReadInTurns.prototype, 'result', 'get').mockImplementation(function (
+    this: ReadInTurns<unknown>,
+  ) {
+    this.isFinished = false;
+  });
   onTestFinished(() => spy.mockRestore());
   const cluster = new Cluster().run(3);
   for (const path of ['/instances', '/servers/a']) {

@@ -14,7 +14,7 @@ import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
 import { type WatchedDemo, watchDemo } from '../../support/scenarios/watched-demo.ts';
 import { pictureOf } from '../../ui/render.ts';
 import { ClosingReasons } from './closing-reasons.ts';
-import { countCompared, expectOneRedundancy, expectOneState } from './one-model.ts';
+import { countCompared, expectFindingsShown, expectOneRedundancy, expectOneState } from './one-model.ts';
 import { expectOneStory } from './one-story.ts';
 
 /** Minutes before each read. Some values are read every five minutes, and some checks remember for an hour. */
@@ -52,6 +52,7 @@ function countMarks({ app }: WatchedDemo): number {
 
 async function expectOutputsToAgree(demo: WatchedDemo, states: PartStates): Promise<void> {
   expectOneState(demo.app);
+  expectFindingsShown(demo.app);
   expectOneStory(demo.app, await demo.render());
   expectOneRedundancy(demo.app);
   if (Object.values(states).includes('broken')) expect(countMarks(demo)).toBeGreaterThan(0);

@@ -1,12 +1,17 @@
 import { expect } from 'vitest';
 import type { App } from '../../../src/app.ts';
+import { affectsState } from '../../../src/checks/framework/finding.ts';
 import { instances } from '../../../src/demo/rack.ts';
 import { serviceLosses } from '../../../src/model/redundancy/services/losses.ts';
 import { toleratedFailures } from '../../../src/model/redundancy/services/rows.ts';
+import { listPrograms } from '../../../src/model/services/programs.ts';
 import { preparePreflight } from '../../../src/preflight/preflight.ts';
+import { frrFacts } from '../../../src/sources/frr/facts.ts';
 import { renderPage } from '../../../src/ui/render.tsx';
+import { urlOfThing } from '../../../src/ui/urls.ts';
+import { lookOf } from '../../../src/verdict/incidents/states/looks.ts';
 import type { LatestResult } from '../../../src/verdict/records.ts';
-import { findRoute } from '../../ui/render.ts';
+import { findRoute, rowsOf } from '../../ui/render.ts';
 
 export function render(app: App, url: string): string {
   const { pathname, searchParams: query } = new URL(url, 'http://localhost');
@@ -53,6 +58,34 @@ export function expectOneState(app: App): void {
       const [menu] = html.split(`href="./${section}" aria-current`)[1]?.split('</a>') ?? [];
       expect([look, lookIn(menu)], `${url} above a cut path, and its menu`).toEqual(['broken', 'broken']);
     }
+  }
+}
+
+/** Expects that the pages show each finding where its object is, and that nothing silent looks fine or vanishes. */
+export function expectFindingsShown(app: App): void {
+  const { findings, input } = app.evaluator.records.latest as LatestResult;
+  const causes = findings.filter((one) => !one.cause && affectsState(one) && !one.isUnconfirmed);
+  for (const finding of new Map(causes.map((one) => [one.check, one])).values()) {
+    const url = urlOfThing(input.facts, finding);
+    expect(render(app, `/${url}`).split('<main')[1], `${finding.key} on ${url}`).toMatch(
+      new RegExp(`class="state (mark )?(${lookOf(finding)}|broken)"`),
+    );
+  }
+  const monitoring = render(app, '/monitoring');
+  for (const [text, good, all] of monitoring.matchAll(/mark ok"[^>]*><\/span><div class="text">(\d+) of (\d+) [^<]*/g))
+    expect(good, text).toBe(all);
+  const states = new Map(rowsOf(monitoring, 'Targets').map(([name, state]) => [name, state]));
+  for (const { source, target } of listPrograms(input.facts).filter(({ answers }) => !answers))
+    expect(states.get(`${target} ${source}`), `${source} ${target}`).not.toBe('up');
+  for (const { facts, target } of input.facts.of(frrFacts).filter(({ up }) => !up))
+    expect(rowsOf(render(app, `/routers/${target}`), 'BGP sessions').map(([, state]) => state)).toEqual(
+      (facts.peers ?? []).map(() => 'unknown'),
+    );
+  for (const { check, subject } of causes) {
+    if (check === 'HostArrayDegraded') expect(lookIn(render(app, '/disks').split('"heading"')[1])).not.toBe('ok');
+    if (check === 'OvnDatabaseSplit')
+      for (const [, row] of render(app, '/network').matchAll(new RegExp(`part=${subject.keys[0]}(.*?)</tr>`, 'g')))
+        expect(lookIn(row), row).not.toBe('ok');
   }
 }
 

@@ -52,7 +52,7 @@ function expectInVerdict(app: App, lost: readonly string[], metrics: string): vo
   const told = [sentence, ...groups.map(({ affected }) => affected)].join(' ');
   if (lost.length > 3) expect(sentence).toContain(lost === inUse ? 'do not answer' : `${lost.length} instances`);
   else for (const name of lost) expect(told).toContain(name);
-  for (const line of verified.filter((one) => one.includes('instances run'))) {
+  for (const { text: line } of verified.filter(({ text }) => text.includes('instances run'))) {
     const [running = 0, total = 0, affected = 0] = line.match(/\d+/g)?.map(Number) ?? [];
     expect([total, total - running + affected], line).toEqual([inUse.length, lost.length]);
   }

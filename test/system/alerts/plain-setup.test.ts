@@ -153,7 +153,7 @@ describeLab(['alertmanager', NEWEST], () => {
       expect(
         listAlerts().map(({ annotations, labels, status }) => [
           status,
-          labels['outage'],
+          labels['outage'] ?? labels['alertname'],
           annotations['end_reason'] ?? '',
         ]),
         name,

@@ -7,7 +7,17 @@ import { findAccessibilityFaults, findOverflows, startDemoInBrowser, waitForStat
 const paths = [
   ...['', 'servers', 'servers/abydos', 'rack?part=osd.3&without=orilla', 'instances', 'instances/web/blog', 'storage'],
   ...['pools/local', 'ceph-pools/lxd-ssd', 'osds/5?range=day', 'network', 'networks/web/web', 'routers/frr1'],
-  ...['switches/sw01', 'services', 'probes', 'disks', 'history', 'monitoring', 'search?q=web', 'runbooks/InstanceDown'],
+  ...[
+    'switches/sw01',
+    'services',
+    'probes',
+    'disks',
+    'history',
+    'monitoring',
+    'room',
+    'search?q=web',
+    'runbooks/InstanceDown',
+  ],
   ...['week', 'instances?show=uptime', 'instances/infra/mail?range=year', 'instances?range=month', 'servers?at=never'],
 ];
 const pathsWithFaults = ['', 'servers/orilla', 'instances/web/www2', 'rack', 'services', 'history'];
@@ -105,9 +115,33 @@ describeLab('chromium', () => {
   test('a page without a connection shows that it is outdated, until the connection returns', async () => {
     const page = await demo.open('');
     await page.route(demo.url, (route) => route.abort());
-    await page.getByRole('alert').waitFor();
+    await page
+      .getByRole('alert')
+      .getByText(/last known state, from \d\d:\d\d, was: OK/)
+      .waitFor();
+    expect([await page.textContent('h1'), await page.title()]).toEqual([
+      'No connection to rackwatch',
+      expect.stringMatching(/^No connection/),
+    ]);
+    expect(await page.getAttribute('link[rel=icon]', 'href')).toMatch(/^data:/);
+    await page.route(demo.url, (route) => route.fulfill({ status: 401 }));
+    await page.getByRole('heading', { name: 'rackwatch has refused the login' }).waitFor();
     await page.unroute(demo.url);
     await page.getByRole('alert').waitFor({ state: 'hidden' });
+    await waitForState(page, 'ok');
+    expect(await page.textContent('h1')).toContain('All is well');
+  });
+
+  test('a phone shows the sorted column beside the names, and the others after a swipe', async () => {
+    const page = await demo.open('instances?sort=-network', { viewport: { width: 390, height: 844 } });
+    const isInView = (name: string) =>
+      page.getByRole('columnheader', { name, exact: true }).evaluate((cell) => {
+        const { left, right } = cell.getBoundingClientRect();
+        return left >= 0 && right <= innerWidth;
+      });
+    expect([await isInView('Network'), await isInView('Disk latency')]).toEqual([true, false]);
+    await page.locator('.scroll').evaluate((table) => table.scrollTo(table.scrollWidth, 0));
+    expect([await isInView('Name'), await isInView('Disk latency')]).toEqual([true, true]);
   });
 
   test('a wall display has no controls', async () => {
@@ -142,6 +176,9 @@ describeLab('chromium', () => {
     await page.keyboard.press('Escape');
     await runbook.click();
     await page.getByRole('heading', { name: 'Diagnosis' }).waitFor();
+    await page.getByRole('link', { name: 'Back to the overview' }).waitFor();
+    await page.goto(page.url().replace('BmcPoweredOff', 'MemberOffline'));
+    expect(await page.locator('article').textContent()).toMatch(/^(?!.*MEMBER).*langara/s);
   });
 
   test.each(screens.slice(2))(

@@ -95,11 +95,13 @@ export async function findAccessibilityFaults(page: Page) {
   return violations.map(({ id, nodes }) => [id, nodes.map(({ html }) => html.slice(0, 200)).slice(0, 3)]);
 }
 
-/** The page and the tables that must be scrolled sideways. */
+/** The page and the tables that must be scrolled sideways, except to the columns that a phone shows last. */
 export const findOverflows = (page: Page): Promise<string[]> =>
   page.$$eval('html, .scroll', (all) =>
     all.flatMap((one) =>
-      one.scrollWidth > one.clientWidth ? (one.querySelector('table')?.ariaLabel ?? 'page') + one.localName : [],
+      one.scrollWidth > one.clientWidth && !(one.matches('.scroll:has(.extra)') && innerWidth <= 760)
+        ? (one.querySelector('table')?.ariaLabel ?? 'page') + one.localName
+        : [],
     ),
   );
 

@@ -91,7 +91,7 @@ function cephPoolStep(ceph: Partial<CephFacts>, pool: CephPoolFacts | undefined,
 
 function osdsStep(ceph: Partial<CephFacts>, pool: CephPoolFacts | undefined): Step {
   const osds = (ceph.osds ?? []).filter((osd) => takesData(osd) && (!pool || mayHoldData(pool, osd)));
-  const step = { kind: 'osds', name: pool?.deviceClass ?? 'any class' } as const;
+  const step = { kind: 'osds', name: pool?.deviceClass ?? 'all' } as const;
   if (osds.length === 0 || !isFresh(ceph)) return { ...step, state: 'unknown', status: 'not read' };
   const upCount = osds.filter(isOsdUp).length;
   const things = osds.map(({ id }) => thingOf('osd', id));

@@ -44,6 +44,13 @@ class InstanceMeter {
       sentBytes: nics.length > 0 ? this.#sent.total : undefined,
       readBytes: isIoCounted && read.size > 0 ? this.#read.total : undefined,
       writtenBytes: isIoCounted && written.size > 0 ? this.#written.total : undefined,
+      sinceStart: {
+        cpuSeconds: this.#cpu.plain,
+        receivedBytes: this.#received.plain,
+        sentBytes: this.#sent.plain,
+        readBytes: this.#read.plain,
+        writtenBytes: this.#written.plain,
+      },
     };
   }
 }

@@ -41,6 +41,9 @@ export function partsOfThing(facts: FactsView, thing: Thing): readonly Thing[] {
           ?.filter((drive) => drive.thing.id === thing.id)
           .flatMap(thingsOfDrive) ?? [thing]
       );
+    case 'northbound':
+    case 'southbound':
+      return [thing, thingOf('database', kind)];
     case 'router':
       return ofDevice(frrFacts.source, kindsOfRouter);
     case 'switch':

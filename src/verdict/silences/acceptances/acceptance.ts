@@ -25,6 +25,8 @@ export interface Acceptance extends FindingId {
   readonly unread?: readonly string[] | undefined;
   /** Set if `thing` was a display name or a former id, and the findings that it meant have their own acceptances. */
   readonly isReplaced?: boolean | undefined;
+  /** The login on the page, or the user who ran the command. */
+  readonly by?: string | undefined;
   /** Counts the commands for this fault and date. */
   readonly revision?: number | undefined;
 }

@@ -20,6 +20,7 @@ const scopeSchema = z.object({
   items: z.array(z.string()).optional(),
   unread: z.array(z.string()).optional(),
   isReplaced: z.boolean().optional(),
+  by: z.string().optional(),
   revision: z.number().optional(),
 });
 

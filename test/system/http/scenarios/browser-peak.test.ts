@@ -26,7 +26,7 @@ async function tapBesidePeak(page: Page): Promise<void> {
 describeLab('chromium', () => {
   describe.each([
     { members: '3', path: 'servers/langara?range=day', culprit: 'registry' },
-    { members: '1', path: 'servers?range=day', culprit: 'jellyfin' },
+    { members: '1', path: 'servers?range=day', culprit: 'homeassistant' },
   ])('with $members members', ({ culprit, members, path }) => {
     let demo: Awaited<ReturnType<typeof startDemoInBrowser>>;
     beforeAll(async () => {

@@ -1,0 +1,53 @@
+import type { CheckInput } from '../checks/framework/check.ts';
+import { clientOf } from '../checks/framework/commands.ts';
+import { type Finding, labelSetsOf } from '../checks/framework/finding.ts';
+import { shellWord } from '../engine/shell-word.ts';
+import { knownInstances } from '../model/instances/index-of-instances.ts';
+
+type Values = Readonly<Record<string, string | undefined>>;
+
+/** The values of the words in capitals that the commands of the runbooks have. */
+function valuesOf(finding: Finding, { facts }: CheckInput): Values {
+  const { keys, kind } = finding.subject;
+  const [{ device, osd, peer, pool, router, switch: switchName, zone } = {}] = labelSetsOf(finding);
+  const common = {
+    MEMBER: finding.member,
+    N: osd,
+    POOL: pool,
+    PEER: peer,
+    DEVICE: device,
+    SWITCH: switchName,
+    ZONE: zone,
+  };
+  const inProject = (project: string | undefined, values: Values) => ({
+    ...common,
+    ...values,
+    PROJECT: project,
+    P: project,
+  });
+  if (kind === 'instance' || kind === 'nic') return inProject(keys[0], { NAME: keys[1], INSTANCE: keys[1] });
+  if (kind === 'program' || kind === 'dns') return inProject(keys[1], { INSTANCE: keys[2] });
+  if (kind === 'network' && keys.length === 2) return inProject(keys[0], { NETWORK: keys[1] });
+  if (kind === 'project') return inProject(keys[0], {});
+  const [namesake, other] = (router && knownInstances(facts)?.filter(({ name }) => name === router)) || [];
+  return namesake && !other ? inProject(namesake.project, { ROUTER: router }) : common;
+}
+
+/** A value that needs quotes only replaces a whole word that one shell reads. Elsewhere, the placeholder stays. */
+export function fillCommands(code: string, values: Values): string {
+  return code.replaceAll(/(?<![\w$-])[A-Z]+(?![\w-])/g, (word, at: number) => {
+    const value = values[word];
+    // A program would read a name with a leading dash as an option.
+    if (!value || value.startsWith('-')) return word;
+    if (shellWord(value) === value) return value;
+    const before = code.slice(code.lastIndexOf('\n', at) + 1, at);
+    const isOwnWord = /^(?!.*\bssh )[^'"]* $/.test(before) && /^[\s;]?$/.test(code.charAt(at + word.length));
+    return isOwnWord ? shellWord(value) : word;
+  });
+}
+
+/** Adapts the commands of a runbook to a fault. */
+export function commandsFor(finding: Finding, input: CheckInput): (code: string) => string {
+  const values = valuesOf(finding, input);
+  return (code) => fillCommands(code.replaceAll(/(?<=^|[;&|] )lxc /gm, `${clientOf(input)} `), values);
+}
