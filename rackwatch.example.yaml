@@ -1,6 +1,6 @@
 # rackwatch for the reference cluster: three servers with LXD, Ceph and OVN, three routers in containers, anycast DNS,
 # HAProxy and one switch. Delete the sources that you do not have, and test the rest with `rackwatch doctor`.
-# Paths are relative to this file. docs/guides/add-sources.md has the setup of each source, src/config/CONFIGURATION.md all other keys.
+# Paths are relative to this file. docs/guides/add-sources.md has the setup of each source, docs/reference/configuration.md all other keys.
 
 listen: 10.0.0.20:9947 # on the management network
 web_config_file: rackwatch-web.yml # the login, which `rackwatch configure` creates

@@ -254,8 +254,6 @@ const pages = [
   'README.md',
   'CONTRIBUTING.md',
   ...filesBelow('docs', '.md'),
-  'alerts/README.md',
-  'dashboards/README.md',
 ];
 pages.push(...filesBelow('src', 'README.md'));
 

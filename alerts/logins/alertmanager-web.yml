@@ -1,3 +1,3 @@
 # The web configuration of Alertmanager in docker-compose.yml, if you maintain this folder by hand. It has no users, because a
-# password cannot be shipped. `rackwatch configure` writes a folder with logins; alerts/README.md says how to add them here.
+# password cannot be shipped. `rackwatch configure` writes a folder with logins; docs/reference/alerts.md says how to add them here.
 {}

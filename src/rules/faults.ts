@@ -6,7 +6,7 @@ import { HOUR_MS } from '../engine/units.ts';
 import { timing } from '../model/timing.ts';
 import { type CommentedGroup, type CommentedRule, groupsOf, type RuleFile, recorded } from './rule.ts';
 
-/* The rules that pass rackwatch's alerts on. They judge nothing. See "How an alert is decided" in alerts/README.md. */
+/* The rules that pass rackwatch's alerts on. They judge nothing. See "How an alert is decided" in docs/reference/alerts.md. */
 
 const PROCESS = 'cluster, job, instance';
 const WHILE_DOWN = `${timing.alert.keepWhileDown / HOUR_MS}h`;

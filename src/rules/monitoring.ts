@@ -11,7 +11,7 @@ export interface Links {
   readonly dashboards?: string | undefined;
 }
 
-/** See "Times in messages" in alerts/README.md. */
+/** See "Times in messages" in docs/reference/alerts.md. */
 const times = {
   last_seen: `{{ ${EVALUATION_TIME} }}`,
   last_seen_local: `{{ range printf "time() + topk(1, rackwatch_utc_offset_seconds{cluster=%q} or on () last_over_time(rackwatch_utc_offset_seconds{cluster=%[1]q}[1d]))" $labels.cluster | query }}${LOCAL_TIME}{{ end }}`,

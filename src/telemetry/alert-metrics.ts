@@ -10,7 +10,7 @@ import { formatEndReason } from './end-reason.ts';
 import { formatLocalTime, formatUtcOffset, utcOffsetMs } from './local-time.ts';
 import { emitOutages } from './outage-metrics.ts';
 
-/* What the rules in alerts/rules/faults.yml read. See "How an alert is decided" in alerts/README.md. */
+/* What the rules in alerts/rules/faults.yml read. See "How an alert is decided" in docs/reference/alerts.md. */
 
 const objectLabels = [...new Set(faults.filter(hasFindings).flatMap(labelNamesOf))].toSorted();
 

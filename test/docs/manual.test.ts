@@ -33,7 +33,7 @@ test('the index, and so the menu of the site, lists each page of docs/ once', ()
 
 test.each(sources.map(({ name }) => name))('the manual has an example of the source %s, and links to it', (name) => {
   expect(read('docs/guides/add-sources.md')).toContain(readExample(name));
-  expect(read('docs/guides/add-sources.md')).toContain(`(../../src/sources/${name}/README.md)`);
+  expect(read('docs/guides/add-sources.md')).toContain(`(../systems/${name}.md)`);
 });
 
 const guides = ['silencing', 'deployment', 'notifications', 'probes'].map((name) => `docs/guides/${name}.md`);

@@ -20,7 +20,7 @@ const generators = [...(scripts['check'] ?? '').matchAll(/npm run -s (\S+) -- --
 const handWritten = [
   'README.md',
   'alerts/runbooks/README.md',
-  'docs/reference/delays.md',
+  'docs/development/delays.md',
   'docs/reference/metrics.md',
   'docs/guides/add-sources.md',
 ];

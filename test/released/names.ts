@@ -6,7 +6,7 @@ import { basename, join } from 'node:path';
 /** Name, type and labels of each metric in the generated references. */
 export function listMetrics(tree: string): readonly (readonly string[])[] {
   const metrics: string[][] = [];
-  for (const file of globSync('src/**/METRICS.md', { cwd: tree })) {
+  for (const file of globSync('docs/reference/metrics/*.md', { cwd: tree })) {
     const page = readFileSync(join(tree, file), 'utf8');
     for (const [, name = '', type = '', labels = ''] of page.matchAll(/^\| `(\w+)` \| (\w+) \| ([^|]*) \|/gm))
       metrics.push([name, type, ...(labels.match(/\w+(?=`)/g) ?? [])]);

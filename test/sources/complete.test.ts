@@ -40,7 +40,7 @@ describe.each(sources.map((source) => [source.name, source] as const))('the sour
   });
 
   test('has a README', () => {
-    expect(existsSync(`${root}src/sources/${name}/README.md`)).toBe(true);
+    expect(existsSync(`${root}docs/systems/${name}.md`)).toBe(true);
   });
 
   test('only has facts that an insight, a command or a page reads', () => {

@@ -160,7 +160,7 @@ async function startBoards(mix = '') {
 
 /** Environment that the README recommends for many BMCs. */
 function environment() {
-  const readme = readFileSync(join(root, 'src/sources/bmc/README.md'), 'utf8');
+  const readme = readFileSync(join(root, 'docs/systems/bmc.md'), 'utf8');
   const lines = [...readme.matchAll(/^Environment="?(\w+)=([^"\n]*)"?$/gm)];
   if (lines.length === 0) throw new Error('the README has no environment for a fleet');
   return Object.fromEntries(lines.map(([, name, value]) => [name, value]));

@@ -10,15 +10,15 @@ import { withScrapeJob } from './scrape-job.ts';
 import { withExamples } from './source-examples.ts';
 
 function* generateFiles(): Generator<[file: string, text: string]> {
-  for (const source of sources) yield [`src/sources/${source.name}/METRICS.md`, describeSource(source)];
-  yield ['src/insights/METRICS.md', describeInsights()];
-  yield ['src/telemetry/METRICS.md', describeOwnMetrics()];
-  yield ['src/engine/ERRORS.md', describeErrors()];
-  yield ['src/config/CONFIGURATION.md', describeConfig()];
+  for (const source of sources) yield [`docs/reference/metrics/${source.name}.md`, describeSource(source)];
+  yield ['docs/reference/metrics/insights.md', describeInsights()];
+  yield ['docs/reference/metrics/rackwatch.md', describeOwnMetrics()];
+  yield ['docs/reference/errors.md', describeErrors()];
+  yield ['docs/reference/configuration.md', describeConfig()];
   yield ['src/config/rackwatch.schema.json', jsonSchema()];
   yield ['docs/reference/cli.md', describeCommands()];
   yield ['docs/reference/metrics.md', withSourceTable(readFileSync(`${root}docs/reference/metrics.md`, 'utf8'))];
-  yield ['docs/reference/delays.md', withDelayTable(readFileSync(`${root}docs/reference/delays.md`, 'utf8'))];
+  yield ['docs/development/delays.md', withDelayTable(readFileSync(`${root}docs/development/delays.md`, 'utf8'))];
   yield ['README.md', withScrapeJob(readFileSync(`${root}README.md`, 'utf8'))];
   yield ['docs/guides/add-sources.md', withExamples(readFileSync(`${root}docs/guides/add-sources.md`, 'utf8'))];
 }
@@ -32,8 +32,7 @@ const withSourceTable = (page: string): string =>
 
 function rowOf({ configSchema, name }: (typeof sources)[number]): string {
   const description = (configSchema as z.ZodType).meta()?.description ?? '';
-  const folder = `../../src/sources/${name}`;
-  return `| \`${name}\` | ${description} | [README](${folder}/README.md) | [METRICS](${folder}/METRICS.md) |\n`;
+  return `| \`${name}\` | ${description} | [README](../systems/${name}.md) | [METRICS](metrics/${name}.md) |\n`;
 }
 
 updateFiles(generateFiles(), 'npm run docs');

@@ -30,7 +30,7 @@ export function readMenu(): readonly MenuGroup[] {
       ],
     },
     ...groups.slice(0, GROUPS_BEFORE_SOURCES),
-    { title: 'Setup of each source', entries: sources.map(({ name }) => [name, `src/sources/${name}/README.md`]) },
+    { title: 'Setup of each source', entries: sources.map(({ name }) => [name, `docs/systems/${name}.md`]) },
     ...groups.slice(GROUPS_BEFORE_SOURCES),
   ];
 }

@@ -36,7 +36,7 @@ function renderPage(file: string, text: string, linkedFiles: string[]): string {
     linkedFiles.push(target);
     return linkTo(file, target) + (anchor === undefined ? '' : `#${anchor}`);
   };
-  const source = /^src\/sources\/([\w-]+)\/README\.md$/.exec(file)?.[1];
+  const source = /^docs\/systems\/([\w-]+)\.md$/.exec(file)?.[1];
   const markdown = source === undefined ? text : `${text}\n${summarizeSource(source)}`;
   const body = createMarkdown(convertLink).parse(markdown);
   const [, title = 'rackwatch'] = /^# (.+)$/m.exec(text) ?? [];
@@ -65,9 +65,9 @@ function summarizeSource(name: string): string {
   return [
     '## Metrics, alerts and dashboards',
     '',
-    `- [${metrics.size} metric families](METRICS.md), by collector`,
-    `- ${alerts.length} alerts read them: ${alerts.map((alert) => `[${alert.name}](../../../alerts/runbooks/${alert.name}.md)`).join(', ')}`,
-    `- [Dashboards](../../../dashboards/README.md) with panels that use them: ${[...panelCounts].map(([dashboard, count]) => `${dashboard} (${count})`).join(', ')}`,
+    `- [${metrics.size} metric families](../reference/metrics/${name}.md), by collector`,
+    `- ${alerts.length} alerts read them: ${alerts.map((alert) => `[${alert.name}](../../alerts/runbooks/${alert.name}.md)`).join(', ')}`,
+    `- [Dashboards](../guides/dashboards.md) with panels that use them: ${[...panelCounts].map(([dashboard, count]) => `${dashboard} (${count})`).join(', ')}`,
     '',
   ].join('\n');
 }

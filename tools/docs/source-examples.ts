@@ -3,7 +3,7 @@ import { root } from './generated-files.ts';
 
 /** The first YAML block in a source's README. @throws if there is none before the first section */
 export function readExample(source: string): string {
-  const file = `src/sources/${source}/README.md`;
+  const file = `docs/systems/${source}.md`;
   const [introduction = ''] = readFileSync(root + file, 'utf8').split(/^## /m);
   const [, example] = /^```yaml\n(.*?)^```$/ms.exec(introduction) ?? [];
   if (example === undefined) throw new Error(`${file} must start with a YAML example`);

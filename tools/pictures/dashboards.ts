@@ -22,7 +22,7 @@ const pictures = [
 ] as const;
 
 /**
- * Renders the pictures of dashboards/README.md, and returns their paths.
+ * Renders the pictures of docs/guides/dashboards.md, and returns their paths.
  * @param data folder for the recordings of Prometheus; those that it has are used again
  */
 export async function drawDashboards(data: string, log: (line: string) => void): Promise<readonly string[]> {

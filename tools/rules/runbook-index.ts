@@ -40,7 +40,7 @@ function toRow(fault: FaultDefinition): string {
   const cells = [
     `[${name}](${name}.md)`,
     readCondition(fault).replaceAll('|', '\\|'),
-    name === 'Outage' ? '[by effect](../README.md#outages)' : alert.severity,
+    name === 'Outage' ? '[by effect](../../docs/reference/alerts.md#outages)' : alert.severity,
     hasAlert(fault) ? describeDelay(fault) : 'only a finding',
     keyedLimitsOf(fault)
       .map(([key, { defaultValue }]) => `\`${key}: ${defaultValue}\``)

@@ -93,7 +93,7 @@ export interface AlertDefinition {
   readonly for?: Duration;
   /** How long the alert outlasts its fault. By default `timing.alert.keepFiring`, or not at all with `rule`. */
   readonly keepFiringFor?: Duration;
-  /** See "Muted during maintenance" in alerts/README.md. */
+  /** See "Muted during maintenance" in docs/reference/alerts.md. */
   readonly labels?: {
     /** The label whose value `absent` gets. */
     readonly absent?: 'member' | 'origin' | 'peer';

@@ -213,7 +213,7 @@ function describeVswitches({ configured, file, lxd }: Input): readonly string[] 
   if (names.length === 0) return [];
   return [
     `! Open vSwitch is not monitored on ${enumerate(names)}, so rackwatch cannot see its tunnels, errors or dropped packets.`,
-    `  Make it listen for connections, as described in src/sources/ovn/README.md. Then run: ${suggestCommand('init', file)}`,
+    `  Make it listen for connections, as described in docs/systems/ovn.md. Then run: ${suggestCommand('init', file)}`,
   ];
 }
 

@@ -44,7 +44,7 @@ function mayFollowAbsence({ fault, findings, labels }: AlertSeries, absences: re
 }
 
 /**
- * Decides which alerts notify. See "What is sent" in alerts/README.md.
+ * Decides which alerts notify. See "What is sent" in docs/reference/alerts.md.
  * @param outageSeverityByFinding by the key of the finding
  */
 export function prepareInhibition(

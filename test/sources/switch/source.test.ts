@@ -234,7 +234,7 @@ test('a changed role is a new configuration, and is exposed as written', () => {
 });
 
 test('the view in the README covers all tables that are read', () => {
-  const readme = readFileSync(new URL('../../../src/sources/switch/README.md', import.meta.url), 'utf8');
+  const readme = readFileSync(new URL('../../../docs/systems/switch.md', import.meta.url), 'utf8');
   const view = [...readme.matchAll(/^snmp-server view \w+ ([\d.]+) included$/gm)].map(([, name]) => `${name}.`);
   const names = Object.values(mib).flatMap((oids) => (typeof oids === 'string' ? [oids] : Object.values<string>(oids)));
   expect(names.length).toBeGreaterThan(40);

@@ -20,7 +20,7 @@ export const table = (entry: string, rows: Table) =>
     Object.entries(row).map(([column, value]) => leaf(`${entry}.${column}.${index}`, encodeValue(value))),
   );
 
-const readme = readFileSync(new URL('../../../src/sources/switch/README.md', import.meta.url), 'utf8');
+const readme = readFileSync(new URL('../../../docs/systems/switch.md', import.meta.url), 'utf8');
 
 /** Cells of the table below a heading of the source's README, without its header. */
 export function readmeTable(heading: string): readonly (readonly string[])[] {

@@ -16,7 +16,7 @@ import { collectGarbage } from '../../support/collect-garbage.ts';
 import { renderRecords } from '../../ui/render.ts';
 import { watchRack } from '../../verdict/watched-rack.ts';
 
-/** From docs/reference/benchmarks.md. The large one comes first, because the garbage of one test lowers the result of the next. */
+/** From docs/development/benchmarks.md. The large one comes first, because the garbage of one test lowers the result of the next. */
 const clusters = [
   { times: 10, maxBytes: 400e6 },
   { times: 1, maxBytes: 60e6 },
