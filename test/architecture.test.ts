@@ -253,6 +253,9 @@ test('each property is awaited, because its test would otherwise pass without it
 const pages = [
   'README.md',
   'CONTRIBUTING.md',
+  'CHANGELOG.md',
+  'SECURITY.md',
+  'alerts/README.md',
   ...filesBelow('docs', '.md'),
 ];
 pages.push(...filesBelow('src', 'README.md'));

@@ -1,6 +1,6 @@
 /**
  * What one reader has learned, and cannot read again while its system is faulty. It is stored with the expectations,
- * so each kind is a stored format (docs/reference/missing-parts.md), and its entries should rarely change.
+ * so each kind is a stored format (verdict/expectations/README.md), and its entries should rarely change.
  */
 export interface Memory {
   /** The values by name. */

@@ -9,7 +9,7 @@ export interface Metric<L extends string = string> {
 export type MetricType = 'gauge' | 'counter' | 'histogram' | 'summary' | 'untyped';
 
 interface MetricOptions<L extends string> {
-  /** One sentence of at most 120 characters: meaning and unit. Details belong in the README of the source. */
+  /** One sentence of at most 120 characters: meaning and unit. Details belong in tools/docs/metric-notes.yaml. */
   readonly help: string;
   readonly labels?: readonly L[];
 }

@@ -2,7 +2,7 @@ import { SourceError } from './errors.ts';
 
 /*
  * Limits on bytes are not enough, because a few bytes of a response can become a large object in memory.
- * docs/limitations.md lists all limits.
+ * docs/reference/limits.md lists all limits.
  */
 
 /** The default of `max_series`. A Ceph cluster of 1,000 OSDs has about 120,000 series, and 5,000 instances have 65,000. */

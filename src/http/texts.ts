@@ -8,7 +8,7 @@ let listing: Promise<readonly string[]> | undefined;
 
 /** A runbook or a page of the manual. @param file from the folder of the package */
 export async function readText(file: string): Promise<Text | undefined> {
-  listing ??= Array.fromAsync(glob(['*.md', '{alerts,dashboards,docs,src}/**/*.md'], { cwd: fileURLToPath(folder) }));
+  listing ??= Array.fromAsync(glob(['*.md', '{alerts,docs,src}/**/*.md'], { cwd: fileURLToPath(folder) }));
   const served = new Set(await listing);
   return served.has(file) ? { file, served, markdown: await readFile(new URL(file, folder), 'utf8') } : undefined;
 }

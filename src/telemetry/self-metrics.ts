@@ -105,7 +105,7 @@ const metrics = {
   }),
 };
 
-/** Used to generate METRICS.md. */
+/** Used to generate the metrics reference. */
 export const selfMetrics: readonly Metric[] = [
   ...Object.values(statusMetrics),
   ...Object.values(metrics),

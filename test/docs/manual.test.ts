@@ -4,11 +4,12 @@ import { parse, stringify } from 'yaml';
 import { listReceivers } from '../../src/cli/configure/receivers.ts';
 import { loadConfig } from '../../src/config/load.ts';
 import { receiverKinds } from '../../src/config/notify.ts';
+import { parseConfig } from '../../src/config/problems.ts';
+import { configSchema } from '../../src/config/schema.ts';
 import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
 import { root } from '../../tools/docs/generated-files.ts';
 import { readMenu } from '../../tools/docs/menu.ts';
-import { readExample } from '../../tools/docs/source-examples.ts';
 import { configFile } from '../cli/program.ts';
 import { block, firstCommands, listBlocks } from './recipes.ts';
 
@@ -23,20 +24,38 @@ test('the README has the commands that the lab of the first steps runs', () => {
 
 test('the index, and so the menu of the site, lists each page of docs/ once', () => {
   const listed = readMenu().flatMap(({ entries }) => entries.map(([, file]) => file));
-  const pages = readdirSync(`${root}docs`, { recursive: true, encoding: 'utf8' }).filter((name) =>
-    name.endsWith('.md'),
+  // The page about metrics links to the generated lists.
+  const pages = readdirSync(`${root}docs`, { recursive: true, encoding: 'utf8' }).filter(
+    (name) => name.endsWith('.md') && !name.startsWith('reference/metrics/'),
   );
   expect(listed.filter((file) => file.startsWith('docs/')).toSorted()).toEqual(
     pages.map((name) => `docs/${name}`).toSorted(),
   );
 });
 
-test.each(sources.map(({ name }) => name))('the manual has an example of the source %s, and links to it', (name) => {
-  expect(read('docs/guides/add-sources.md')).toContain(readExample(name));
-  expect(read('docs/guides/add-sources.md')).toContain(`(../systems/${name}.md)`);
+/** The page of a source, according to the table of systems. */
+function readPageOf(source: string): string {
+  const row = new RegExp(`^\\| \\[.+?\\]\\((.+?)\\) \\| [^|]*\`${source}\``, 'm');
+  return read(`docs/guides/${row.exec(read('docs/guides/add-sources.md'))?.[1]}`);
+}
+
+const findExample = (source: string): string =>
+  listBlocks(readPageOf(source), 'yaml').find((text) => text.startsWith(`sources:\n  ${source}:`)) ?? '';
+
+test.each(sources.map(({ name }) => name))('the page of the source %s has a valid example', (name) => {
+  const example = findExample(name);
+  expect(example, 'a placeholder would pass as the name of a file').not.toContain('…');
+  const cluster = name === 'incus' ? {} : parse(findExample('lxd')).sources;
+  const text = stringify({ sources: { ...cluster, ...parse(example).sources } });
+  expect(parseConfig(configSchema(sources, insights), text, name).sources).toHaveProperty(name);
+  expect(read('docs/reference/metrics.md')).toContain(`(metrics/${name}.md)`);
 });
 
-const guides = ['silencing', 'deployment', 'notifications', 'probes'].map((name) => `docs/guides/${name}.md`);
+test.each(readdirSync(`${root}docs/systems`))('%s has its setup and its permissions', (page) => {
+  expect(read(`docs/systems/${page}`)).toMatch(/^## Set it up$.*^## Permissions$/ms);
+});
+
+const guides = ['silencing', 'own-prometheus', 'notifications', 'probes'].map((name) => `docs/guides/${name}.md`);
 
 /** The YAML blocks of a page, except those for Prometheus, Alertmanager and Ansible. */
 const readExamples = (file: string) =>
@@ -45,7 +64,7 @@ const readExamples = (file: string) =>
     .filter((example) => !('scrape_configs' in example || 'route' in example || Array.isArray(example)));
 
 /** What `init` writes at least. An example is added to it. */
-const baseConfig = { ...parse(readExample('lxd')), expectations: { state_file: 'state.json' } };
+const baseConfig = { ...parse(findExample('lxd')), expectations: { state_file: 'state.json' } };
 
 const toConfig = (example: { readonly sources?: object }) =>
   loadConfig(

@@ -17,13 +17,7 @@ const { scripts } = JSON.parse(readFileSync(`${root}package.json`, 'utf8')) as {
 const generators = [...(scripts['check'] ?? '').matchAll(/npm run -s (\S+) -- --check/g)].map(([, name = '']) => name);
 
 /** Pages in which a generator only replaces tables or examples. */
-const handWritten = [
-  'README.md',
-  'alerts/runbooks/README.md',
-  'docs/development/delays.md',
-  'docs/reference/metrics.md',
-  'docs/guides/add-sources.md',
-];
+const handWritten = ['README.md', 'alerts/runbooks/README.md', 'docs/development/delays.md'];
 
 /** Tests and `npm run released` write these folders. */
 const RECORDED = /^test\/(.+\/golden|released\/([0-9a-f]{7}|interface))\//;

@@ -39,10 +39,6 @@ describe.each(sources.map((source) => [source.name, source] as const))('the sour
     expect(displayed.length, `no panel of dashboards/src uses a metric of ${name}`).toBeGreaterThan(0);
   });
 
-  test('has a README', () => {
-    expect(existsSync(`${root}docs/systems/${name}.md`)).toBe(true);
-  });
-
   test('only has facts that an insight, a command or a page reads', () => {
     if (!existsSync(`${root}src/sources/${name}/facts.ts`)) return;
     const readers = sourceFiles.filter(

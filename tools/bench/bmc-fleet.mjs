@@ -13,7 +13,7 @@ import { memoryLimitOfService, programOfImage } from './shipped.mjs';
 import { scaled } from './short.mjs';
 
 /**
- * Simulates many BMCs in one process and runs rackwatch in another, with the environment that the README recommends for
+ * Simulates many BMCs in one process and runs rackwatch in another, with the environment that the manual recommends for
  * many BMCs. Measures only the rackwatch process.
  */
 
@@ -158,11 +158,11 @@ async function startBoards(mix = '') {
   return { ports: JSON.parse(line), sessions, stop: () => child.stdin.end() };
 }
 
-/** Environment that the README recommends for many BMCs. */
+/** Environment that the manual recommends for many BMCs. */
 function environment() {
-  const readme = readFileSync(join(root, 'docs/systems/bmc.md'), 'utf8');
-  const lines = [...readme.matchAll(/^Environment="?(\w+)=([^"\n]*)"?$/gm)];
-  if (lines.length === 0) throw new Error('the README has no environment for a fleet');
+  const manual = readFileSync(join(root, 'docs/guides/many-clusters.md'), 'utf8');
+  const lines = [...manual.matchAll(/^Environment="?(\w+)=([^"\n]*)"?$/gm)];
+  if (lines.length === 0) throw new Error('the manual has no environment for a fleet');
   return Object.fromEntries(lines.map(([, name, value]) => [name, value]));
 }
 

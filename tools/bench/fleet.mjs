@@ -177,7 +177,7 @@ async function measurePage(reportResult, rackwatch, count, scrapeMs) {
 
 /**
  * A dead member is silent until its reads time out, so this uses the shipped settings. Above twenty members, it uses
- * those that docs/comparison.md recommends.
+ * those that docs/guides/sizing.md recommends.
  */
 async function measureDeath(reportResult, rack, members) {
   const isLarge = members > 20;

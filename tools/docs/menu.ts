@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
-import { sources } from '../../src/sources/index.ts';
 import { root } from './generated-files.ts';
 
 export type MenuEntry = readonly [title: string, file: string];
@@ -12,10 +11,7 @@ export interface MenuGroup {
 
 const INDEX = 'docs/README.md';
 
-/** "Get started" and "Guides". */
-const GROUPS_BEFORE_SOURCES = 2;
-
-/** The pages in the tables of the manual's index, in their order, with the source pages after the guides. */
+/** The pages in the tables of the manual's index, in their order. */
 export function readMenu(): readonly MenuGroup[] {
   const groups = readFileSync(root + INDEX, 'utf8')
     .split(/^## /m)
@@ -29,9 +25,7 @@ export function readMenu(): readonly MenuGroup[] {
         ['Index', INDEX],
       ],
     },
-    ...groups.slice(0, GROUPS_BEFORE_SOURCES),
-    { title: 'Setup of each source', entries: sources.map(({ name }) => [name, `docs/systems/${name}.md`]) },
-    ...groups.slice(GROUPS_BEFORE_SOURCES),
+    ...groups,
   ];
 }
 

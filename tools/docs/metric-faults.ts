@@ -1,5 +1,5 @@
 /**
- * Metrics that show no fault by themselves: sizes, traffic, settings and the work of rackwatch. METRICS.md marks them,
+ * Metrics that show no fault by themselves: sizes, traffic, settings and the work of rackwatch. The reference marks them,
  * and all `_info` metrics. Metrics of Incus are listed with the names of LXD.
  */
 const informativeMetrics = `
@@ -222,7 +222,7 @@ export const alertByMetric: ReadonlyMap<string, string> = new Map(
 
 const informative = new Set(splitNames(informativeMetrics));
 
-/** Whether METRICS.md marks the metric with "(information)". */
+/** Whether the metrics reference marks the metric with "(information)". */
 export const isInformative = (metric: string): boolean =>
   informative.has(listedName(metric)) || (metric.endsWith('_info') && !alertByMetric.has(metric));
 

@@ -36,7 +36,7 @@ function renderPage(file: string, text: string, linkedFiles: string[]): string {
     linkedFiles.push(target);
     return linkTo(file, target) + (anchor === undefined ? '' : `#${anchor}`);
   };
-  const source = /^docs\/systems\/([\w-]+)\.md$/.exec(file)?.[1];
+  const source = /^docs\/reference\/metrics\/([\w-]+)\.md$/.exec(file)?.[1];
   const markdown = source === undefined ? text : `${text}\n${summarizeSource(source)}`;
   const body = createMarkdown(convertLink).parse(markdown);
   const [, title = 'rackwatch'] = /^# (.+)$/m.exec(text) ?? [];
@@ -51,7 +51,7 @@ function renderPage(file: string, text: string, linkedFiles: string[]): string {
 `;
 }
 
-/** Links at the end of the page of a source: its metrics, and the alerts and dashboards that use them. */
+/** Links below a source's metrics, to the alerts and dashboards that use them. */
 function summarizeSource(name: string): string {
   const collectors = sources.find((source) => source.name === name)?.collectors ?? [];
   const metrics = new Set(collectors.flatMap((collector) => collector.metrics.map((metric) => metric.name)));
@@ -63,11 +63,10 @@ function summarizeSource(name: string): string {
   for (const { dashboard } of readShippedPanels().filter(usesSource))
     panelCounts.set(dashboard, (panelCounts.get(dashboard) ?? 0) + 1);
   return [
-    '## Metrics, alerts and dashboards',
+    '## Alerts and dashboards',
     '',
-    `- [${metrics.size} metric families](../reference/metrics/${name}.md), by collector`,
-    `- ${alerts.length} alerts read them: ${alerts.map((alert) => `[${alert.name}](../../alerts/runbooks/${alert.name}.md)`).join(', ')}`,
-    `- [Dashboards](../guides/dashboards.md) with panels that use them: ${[...panelCounts].map(([dashboard, count]) => `${dashboard} (${count})`).join(', ')}`,
+    `- ${alerts.length} alerts read these metrics: ${alerts.map((alert) => `[${alert.name}](../../../alerts/runbooks/${alert.name}.md)`).join(', ')}`,
+    `- [Dashboards](../../guides/dashboards.md) with panels that use them: ${[...panelCounts].map(([dashboard, count]) => `${dashboard} (${count})`).join(', ')}`,
     '',
   ].join('\n');
 }

@@ -13,7 +13,7 @@ import { createCephKey } from './remedies.ts';
 import type { Discovery } from './render.ts';
 import { parseSource, trySource } from './try-source.ts';
 
-/** Where a script or an interrupted run has left the key, and where the manual of the source puts it. */
+/** Where a script or an interrupted run has left the key, and where the example configuration has it. */
 const preparedFiles = ['secrets/ceph.key', 'ceph.client.rackwatch.keyring'];
 
 /** Asks until a monitor accepts the key, or the answer is empty. @returns the value of `monitor_keyring` */

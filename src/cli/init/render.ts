@@ -206,7 +206,7 @@ function renderFrr(discovery: Discovery): string[] {
   const roles = Object.fromEntries(proposals.map(([role, asList]) => [role, asList.map(({ as }) => as)]));
   return [
     '',
-    '# rackwatch runs vtysh in these containers. The README of the source frr describes the minimum rights.',
+    '# rackwatch runs vtysh in these containers. docs/systems/frr.md describes the permissions.',
     transit.length === 0
       ? '# Alerts on providers need roles: { transit: [AS of a provider] }.'
       : '# Check the roles: they are a guess.',

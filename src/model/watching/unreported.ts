@@ -35,7 +35,7 @@ const unreportedSupplies: UnreportedValue = {
   subject: 'power_supplies',
   what: 'the state of its power supplies',
   metrics: ['ciscoEnvMonSupplyState', 'switch_part_healthy'],
-  remedy: 'allow its SNMP user to read all tables that the README of the source `switch` lists, if the switch has them',
+  remedy: 'allow its SNMP user to read all tables that docs/systems/switch.md lists, if the switch has them',
 };
 
 const unreportedFrontends: UnreportedValue = {
@@ -56,6 +56,6 @@ function unreportedCertificates(files: readonly string[] | 'all'): UnreportedVal
   return {
     ...common,
     what: `the expiry of the certificate "${files[0]}"${files.length > 1 ? ` and ${files.length - 1} more` : ''}`,
-    remedy: 'see the limits under "Certificates" in the README of the source `haproxy`',
+    remedy: 'see the limits under "Certificates" in docs/systems/haproxy.md',
   };
 }

@@ -101,7 +101,7 @@ export const cephConfig = z
       .enum(['core', 'all'])
       .default('core')
       .describe(
-        'Native Ceph metrics to expose with `collectors.families: true`: `core` omits most performance counters, and `all` omits nothing. The README of the source has the list.',
+        'Native Ceph metrics to expose with `collectors.families: true`: `core` omits most performance counters, and `all` omits nothing. docs/systems/ceph.md has the list.',
       ),
     exporters: z
       .array(httpUrl())

@@ -36,7 +36,7 @@ const findFailed = ({ page }: Dump) =>
 const collectors = incus.collectors.map(({ name }) => name).sort();
 
 /**
- * Tests the table of permissions in the README of the source with exactly those permissions, and other differences from
+ * Tests the table of permissions in the manual with exactly those permissions, and other differences from
  * Incus 7.0.
  */
 describeLab('incus75', () => {

@@ -111,7 +111,7 @@ describe('an MDS on another host than the manager reports', () => {
 
 test('the documentation has the minimum capabilities', () => {
   const readme = readFileSync(new URL('../../../docs/systems/ceph.md', import.meta.url), 'utf8');
-  expect(readme).toContain(`ceph auth get-or-create client.rackwatch mon '${requiredCapabilities}' -o `);
+  expect(readme).toContain(`ceph auth get-or-create-key client.rackwatch mon '${requiredCapabilities}'\n`);
 });
 
 describe('with a manager', () => {

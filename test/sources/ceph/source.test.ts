@@ -282,7 +282,7 @@ test('the facts contain a file system without an MDS', async () => {
 
 test('the documentation lists exactly the core families', () => {
   const readme = readFileSync(new URL('../../../docs/systems/ceph.md', import.meta.url), 'utf8');
-  const section = /## Native metrics of `core`\n([^#]*)/.exec(readme)?.[1] ?? '';
+  const section = /^With `collectors.families: true`([^#]*)/m.exec(readme)?.[1] ?? '';
   const listed = [...section.matchAll(/`(ceph_[^`]+)`/g)].map(([, name]) => name);
   expect(listed).toEqual([...[...counterPrefixes, ...corePrefixes].map((prefix) => `${prefix}*`), ...coreFamilies]);
 });

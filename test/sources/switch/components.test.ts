@@ -7,7 +7,7 @@ import { SwitchDevice } from '../../../src/sources/switch/device.ts';
 import type { SwitchComponentFacts } from '../../../src/sources/switch/facts.ts';
 import { startAgent } from '../../protocols/snmp/agent.ts';
 import { generousTimeout } from '../../support/eventually.ts';
-import { readmeTable, table } from './table.ts';
+import { manualTable, table } from './table.ts';
 
 async function componentsOf(...tables: readonly ReturnType<typeof table>[]): Promise<readonly string[]> {
   const agent = await startAgent(tables.flat());
@@ -34,7 +34,7 @@ interface Device {
 
 const oid = (kind: number) => encode(tags.oid, Buffer.of(0x2b, 6, 1, 4, 1, 11, 2, 3, 7, 8, 3, kind));
 
-/** In the format of each vendor's responses. The README has the same list. */
+/** In the format of each vendor's responses. The manual has the same list. */
 const devices: Readonly<Record<string, Device>> = {
   'Arista EOS': {
     mib: 'ENTITY-STATE-MIB, ENTITY-SENSOR-MIB',
@@ -420,7 +420,7 @@ test.each<[device: string, tables: readonly ReturnType<typeof table>[], componen
   expect(await componentsOf(...tables)).toEqual(components);
 });
 
-test('the README lists the supported components of each switch', () => {
+test('the manual lists the supported components of each switch', () => {
   const nouns = { supply: 'supplies', fan: 'fans', temperature: 'temperatures' };
   const rows = Object.entries(devices).map(([device, { mib, components, vendor = '' }]) => {
     const read = Object.entries(nouns).flatMap(([kind, noun]) =>
@@ -428,7 +428,7 @@ test('the README lists the supported components of each switch', () => {
     );
     return [device, read.join(', '), mib, vendor];
   });
-  expect(readmeTable('Power supplies, fans and temperatures')).toEqual(rows);
+  expect(manualTable('Power supplies, fans and temperatures')).toEqual(rows);
 });
 
 test('a switch that reports nothing has no components', async () => {

@@ -233,9 +233,9 @@ test('a changed role is a new configuration, and is exposed as written', () => {
   expect(configured({}).roles['wan']?.test('WAN provider')).toBe(true);
 });
 
-test('the view in the README covers all tables that are read', () => {
-  const readme = readFileSync(new URL('../../../docs/systems/switch.md', import.meta.url), 'utf8');
-  const view = [...readme.matchAll(/^snmp-server view \w+ ([\d.]+) included$/gm)].map(([, name]) => `${name}.`);
+test('the view in the manual covers all tables that are read', () => {
+  const manual = readFileSync(new URL('../../../docs/systems/switch.md', import.meta.url), 'utf8');
+  const view = [...manual.matchAll(/^snmp-server view \w+ ([\d.]+) included$/gm)].map(([, name]) => `${name}.`);
   const names = Object.values(mib).flatMap((oids) => (typeof oids === 'string' ? [oids] : Object.values<string>(oids)));
   expect(names.length).toBeGreaterThan(40);
   expect(names.filter((name) => !view.some((part) => `${name}.`.startsWith(part)))).toEqual([]);

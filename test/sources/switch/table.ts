@@ -20,11 +20,11 @@ export const table = (entry: string, rows: Table) =>
     Object.entries(row).map(([column, value]) => leaf(`${entry}.${column}.${index}`, encodeValue(value))),
   );
 
-const readme = readFileSync(new URL('../../../docs/systems/switch.md', import.meta.url), 'utf8');
+const manual = readFileSync(new URL('../../../docs/systems/switch.md', import.meta.url), 'utf8');
 
-/** Cells of the table below a heading of the source's README, without its header. */
-export function readmeTable(heading: string): readonly (readonly string[])[] {
-  const [, section = ''] = readme.split(`\n## ${heading}\n`);
+/** Cells of the table below a heading of the manual, without its header. */
+export function manualTable(heading: string): readonly (readonly string[])[] {
+  const [, section = ''] = manual.split(`\n## ${heading}\n`);
   const rows = (section.split('\n## ')[0] ?? '').split('\n').filter((line) => line.startsWith('|'));
   return rows.slice(2).map((row) =>
     row

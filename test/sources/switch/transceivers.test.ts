@@ -4,7 +4,7 @@ import { SwitchDevice } from '../../../src/sources/switch/device.ts';
 import type { SwitchFacts } from '../../../src/sources/switch/facts.ts';
 import { startAgent } from '../../protocols/snmp/agent.ts';
 import { generousTimeout } from '../../support/eventually.ts';
-import { readmeTable, table } from './table.ts';
+import { manualTable, table } from './table.ts';
 
 type Tables = readonly ReturnType<typeof table>[];
 
@@ -244,7 +244,7 @@ test.each(devices)('%s', async (_device, tables, readings) => {
   expect((await read(...tables)).readings).toEqual(readings);
 });
 
-test('the README lists the switches with readable limits', () => {
+test('the manual lists the switches with readable limits', () => {
   const limits = new Map<string, Set<string>>();
   for (const [device, , readings] of devices.filter(([, , all]) => all.length > 0)) {
     const [vendor = ''] = device.split(':');
@@ -253,7 +253,7 @@ test('the README lists the switches with readable limits', () => {
     for (const reading of readings)
       if (reading.includes('(')) vendorLimits.add(reading.includes(' temperature ') ? 'temperature' : 'light');
   }
-  expect(readmeTable('Optical transceivers').map(([vendor, , read]) => [vendor, read])).toEqual(
+  expect(manualTable('Optical transceivers').map(([vendor, , read]) => [vendor, read])).toEqual(
     [...limits].map(([vendor, vendorLimits]) => [vendor, [...vendorLimits].toSorted().join(', ') || 'none']),
   );
 });

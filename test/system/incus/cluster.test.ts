@@ -93,7 +93,7 @@ function describeRelease(release: Release, showsMaintenance: boolean): void {
     }
   });
 
-  test('each type of certificate has the access in the table of the README', async () => {
+  test('each type of certificate has the access in the table of the manual', async () => {
     const restricted = await dump(config('restricted'));
     expect(findFailed(restricted)).toEqual(
       release === '6' ? ['buckets', 'links', 'local-storage', 'shared-storage', 'volumes', 'warnings'] : ['warnings'],

@@ -72,7 +72,7 @@ describeLab('lxd13', () => {
     }
   });
 
-  test('each type of certificate has the access in the table of the README', async () => {
+  test('each type of certificate has the access in the table of the manual', async () => {
     const allCollectors = lxd.collectors.map(({ name }) => name).sort();
     const kinds = ['restricted', 'metrics', 'metrics-restricted'] as const;
     const dumps = await Promise.all(kinds.map((kind) => dump(config(kind))));

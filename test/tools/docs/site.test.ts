@@ -26,13 +26,10 @@ test('all links of the site lead to an existing file and heading', () => {
   expect(linkCount).toBeGreaterThan(1000);
 });
 
-test('the page of each source has its permissions, metrics, alerts and dashboards', () => {
-  for (const { collectors, name } of sources) {
-    const html = site.get(`src/sources/${name}/index.html`);
-    expect(html, name).toMatch(/\b[Rr]ights?\b/);
+test('the metrics of each source link to their alerts and dashboards', () => {
+  for (const { name } of sources.filter(({ collectors }) => collectors.some(({ metrics }) => metrics.length > 0))) {
+    const html = site.get(`docs/reference/metrics/${name}.html`);
     expect(html, name).toMatch(/<a href="\.\.\/\.\.\/\.\.\/alerts\/runbooks\/\w+\.html">/);
-    if (collectors.every(({ metrics }) => metrics.length === 0)) continue;
-    expect(html, name).toContain('href="METRICS.html"');
     expect(html, name).toMatch(/with panels that use them: \w+/);
   }
 });

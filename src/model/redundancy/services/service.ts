@@ -4,7 +4,7 @@ import type { Thing } from '../../things.ts';
 import type { Host, Locate } from '../survival/hosts.ts';
 import type { Resource } from '../survival/loss.ts';
 import type { ServerMembers } from '../survival/server-members.ts';
-/** Values of the label `component`. docs/reference/insights.md describes what is counted for each. */
+/** Values of the label `component`. docs/reference/redundancy.md describes what is counted for each. */
 export const components = [
   ...(['psu', 'fan', 'bond_leg', 'mesh_link', 'switch'] as const),
   ...(['ceph_mon', 'ceph_mgr', 'ceph_mds', 'ceph_osd_host'] as const),

@@ -76,7 +76,7 @@ function listMissingVswitches(facts: FactsView): readonly Gap[] {
       source: ovnFacts.source,
       subject: `Open vSwitch on ${nameServers(missing)}: its tunnels, errors and dropped packets`,
       reason: `\`sources.ovn.vswitches\` lacks ${missing.length === 1 ? 'this server' : 'these servers'}`,
-      remedy: 'let Open vSwitch listen there, as the README of the source describes, and run `rackwatch init` again',
+      remedy: 'let Open vSwitch listen there, as docs/systems/ovn.md describes, and run `rackwatch init` again',
     },
   ];
 }

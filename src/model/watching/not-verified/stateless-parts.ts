@@ -34,7 +34,7 @@ const explanations = {
   },
   switch: {
     reason: 'the switch lists them without a known state',
-    remedy: 'allow its SNMP user to read the MIB of the vendor, if the README of the source `switch` lists one',
+    remedy: 'allow its SNMP user to read the MIB of the vendor, if docs/systems/switch.md lists one',
   },
 } as const;
 

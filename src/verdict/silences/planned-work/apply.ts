@@ -9,7 +9,7 @@ export interface Judged {
   readonly availability: readonly Availability[];
 }
 
-/** Turns the faults that planned work covers into a maintenance. See "Planned work" in docs/reference/detection.md. */
+/** Turns the faults that planned work covers into a maintenance. See "Planned work" in docs/reference/acceptances.md. */
 export function applyPlannedWork(workScope: WorkScope, judged: Judged, previous: readonly DatedFinding[]): Judged {
   const workOf = prepareCover(workScope, judged, previous);
   const covered = new Map<unknown, DatedFinding>();

@@ -66,7 +66,7 @@ const listIdle = (input: CheckInput, index: FaultIndex, others: readonly Gap[]):
     return {
       source,
       reason: `the configuration has no settings for the collector${names.length > 1 ? 's' : ''} ${enumerateAll(names)}`,
-      remedy: `add them to \`sources.${source}\`, as the README of the source describes`,
+      remedy: `add them to \`sources.${source}\`, as docs/guides/add-sources.md describes`,
       faults: unique(idle.flatMap(lostWith)),
     };
   });

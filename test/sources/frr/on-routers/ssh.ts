@@ -7,7 +7,7 @@ import { stopPid } from '../../../support/labs/process.ts';
 import { type OpenFrr, openFrr } from '../open-frr.ts';
 
 /**
- * Tests access over SSH with the minimum permissions from the source's README.
+ * Tests access over SSH with the minimum permissions from the manual.
  * @param read returns opened routers that include r1 through its sockets
  */
 export function testSsh(read: () => OpenFrr): void {
