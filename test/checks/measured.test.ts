@@ -38,6 +38,14 @@ describe.each(Object.entries(measuredCases))('%s', (alert, { relaxed, samples, s
     test('has a threshold', () => expect(listFiring(alert, history, { [alert]: relaxed })).toEqual([]));
 });
 
+test('a rate that is read less often than its window stays one alert', () => {
+  const { samples, source } = measuredCases['UnboundServfail'] as (typeof measuredCases)[string];
+  const read = (minute: number) => samples(1, 60 * minute);
+  const firing = listFiring('UnboundServfail', { source, read, readMinutes: 15 });
+  expect(firing.map(({ minute }) => minute)).toEqual(expect.arrayContaining([30, 44, 59, 74]));
+  expect(firing.filter(({ isRepaired }) => isRepaired)).toEqual([]);
+});
+
 const days = (count: number) => ({ minutes: count * DAY, stepMinutes: 60 });
 const pool = (usedAt: (hour: number) => number): History => ({
   source: 'ceph',

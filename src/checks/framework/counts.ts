@@ -1,5 +1,6 @@
-import type { FactsView } from '../../engine/insight.ts';
+import type { FactsOf, FactsView } from '../../engine/insight.ts';
 import type { Loss } from '../../model/redundancy/survival/loss.ts';
+import { timing } from '../../model/timing.ts';
 import type { ProcessHealth } from '../../model/watching/process-health.ts';
 import type { DatedFinding } from './finding.ts';
 import { type Reading, withReading } from './readings.ts';
@@ -28,6 +29,8 @@ export interface Counter {
   readonly endsAtLastStep?: true;
   /** How many `readings` the window has. */
   readonly readingCount?: number;
+  /** The source of the `readings`. Values that it has not read again are no new reading. */
+  readonly source?: FactsOf<object>;
   /** All its counts are stored, because the window is too long to begin again after a restart. */
   readonly isStored?: true;
   /** rackwatch counts these events itself, so the value lacks those during its absence. */
@@ -77,6 +80,7 @@ function advance(previous: ReadonlyMap<string, Count>, counter: Counter, present
   const { findings, nowMs } = present;
   const fromMs = nowMs - 60_000 * counter.windowMinutes;
   const next = new Map<string, Count>();
+  const readAtMs = nowMs - ageMsOf(counter, present.facts);
   counter.read(present, (keys, value) => {
     if (value === undefined) return;
     const id = idOfCount(keys);
@@ -84,10 +88,11 @@ function advance(previous: ReadonlyMap<string, Count>, counter: Counter, present
     const last = known?.isStored && counter.hasBeenQuiet?.(keys, present.facts, fromMs) ? undefined : known;
     const count = last ? withValue(last, value, counter, nowMs) : { keys: [...keys], value, sinceMs: nowMs, steps: [] };
     if (counter.counts !== 'readings') return void next.set(id, count);
-    next.set(id, {
-      ...count,
-      readings: withReading(last?.readings ?? [], { atMs: nowMs, value: Number(value) }, counter),
-    });
+    const readings = last?.readings ?? [];
+    const latest = readings.at(-1);
+    const isSameRead = latest?.value === value && readAtMs < latest.atMs + timing.finding.nextRead;
+    const current = { atMs: nowMs, value: Number(value) };
+    next.set(id, { ...count, readings: isSameRead ? readings : withReading(readings, current, counter) });
   });
   // What happens during a failed read shows in the next value.
   for (const [id, last] of previous)
@@ -99,6 +104,12 @@ function advance(previous: ReadonlyMap<string, Count>, counter: Counter, present
     next.set(id, { ...count, steps });
   }
   return next;
+}
+
+/** The time since the last read of any target of its source. */
+function ageMsOf({ source }: Counter, facts: FactsView): number {
+  const ages = source ? facts.of(source).map(({ ageSeconds }) => ageSeconds) : [];
+  return ages.length > 0 ? 1000 * Math.min(...ages) : 0;
 }
 
 function withValue(last: Count, value: Count['value'], { counts }: Counter, nowMs: number): Count {

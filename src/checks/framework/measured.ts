@@ -39,6 +39,7 @@ export function measuredCheck<const L extends string>(measure: Measure<L>): Chec
   const families = metrics.flatMap((metric) => metricsOf({ metrics: [metric] }).map((family) => ({ family, metric })));
   const counter: Counter = {
     ...options,
+    source,
     counts: windowMinutes ? 'readings' : 'value',
     windowMinutes: windowMinutes ?? VALUE_WINDOW_MINUTES,
     read({ samples }, visit) {

@@ -31,7 +31,8 @@ export function prepareLaws(before: Observation): (now: Observation, phase: Phas
       .map(({ check, thing }) => `${check} has begun for ${thing}`),
     ...before.preflights.flatMap((preflight, index) => checkPreflight(preflight, now.preflights[index] as Preflight)),
     ...[...probes, ...(phase === 'lasting' ? [] : alertInputs)]
-      .filter((one) => !now.series.has(one))
+      // The delay of a pending alert may be over by now.
+      .filter((one) => !now.series.has(one) && !now.series.has(one.replace('phase="pending"', 'phase="firing"')))
       .map((one) => `${one} is missing`),
     ...(phase === 'over' && before.isOk && !now.isOk ? ['the state has not recovered'] : []),
   ];
