@@ -26,7 +26,7 @@ export { changesInstance } from '../../protocols/lxd/events/event.ts';
 export { type InstanceStop, stopReasons } from '../../protocols/lxd/events/instance-stops.ts';
 export { isLocalNetworkType } from '../../protocols/lxd/migration.ts';
 export { driverOf } from '../../protocols/lxd/storage-drivers.ts';
-export type { InstanceFacts, MemoryFacts, NicFacts, UsageFacts } from './instance-facts.ts';
+export type { InstanceFacts, MemoryFacts, NicFacts, UsageCounter, UsageFacts } from './instance-facts.ts';
 export type { DiskFacts } from './limit-facts.ts';
 export {
   anyUp,

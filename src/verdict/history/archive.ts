@@ -33,6 +33,8 @@ export class Archive {
   readonly #usage: Usage;
   /** The start of the minute of the first result. */
   #startedAtMs: number | undefined;
+  /** A file that could not be read must not be replaced. */
+  #hasLoadedCounters = false;
   /** The number of the five minutes that have the last checkpoint. */
   #checkpoint: number | undefined;
 
@@ -134,13 +136,14 @@ export class Archive {
       this.uptime.draft();
       tryAll(this.#journals.all, (journal) => journal.checkpoint());
       this.#register.save();
-      saveCounters(this.#journals.lasting.folders, this.#usage);
+      if (this.#hasLoadedCounters) saveCounters(this.#journals.lasting.folders, this.#usage);
     });
   }
 
   #recover(): void {
     tryAll(this.#journals.all, (journal) => journal.recover());
     loadCounters(this.#journals.lasting.folders, this.#usage);
+    this.#hasLoadedCounters = true;
     this.#invalidate();
   }
 

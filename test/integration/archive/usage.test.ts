@@ -18,6 +18,7 @@ async function watch(...only: string[]) {
 
 const pageOf = ({ app }: WatchedDemo, url: string) => renderRecords(url, app.evaluator.records as Records);
 
+/** The server's own counters, which continue while rackwatch restarts. */
 const counters = {
   cpuHours: 'cpu_seconds',
   readBytes: 'disk_read_bytes',
@@ -25,6 +26,13 @@ const counters = {
   receivedBytes: 'network_receive_bytes',
   sentBytes: 'network_transmit_bytes',
 } as const;
+
+function totalOn(page: Page, family: string, name: string): readonly number[] {
+  const samples = page
+    .find(`lxd_${family}_total`, { name })
+    .filter(({ labels }) => labels['device'] !== 'lo' && labels['mode'] !== 'idle');
+  return samples.length > 0 ? [samples.reduce((sum, { value }) => sum + value, 0)] : [];
+}
 
 /** As in Prometheus, a lower value has begun at 0. */
 const increaseOf = (totals: readonly number[]): number =>
@@ -50,10 +58,7 @@ test('the totals are the increase of the counters, across a stop, a restart of r
   expect(table?.isEstimated).toBe(false);
   for (const name of ['mail', 'ldap1'])
     for (const [key, family] of Object.entries(counters)) {
-      const totals = readings.flatMap(
-        (page) => page.find(`rackwatch_instance_${family}_total`, { name })[0]?.value ?? [],
-      );
-      const increase = increaseOf(totals);
+      const increase = increaseOf(readings.flatMap((page) => totalOn(page, family, name)));
       const value = table?.rows.find((row) => row.name === name)?.[key as keyof typeof counters] ?? 0;
       expect(((key === 'cpuHours' ? 3600 : 1) * value) / increase, `${name} ${key}`).toBeCloseTo(1, 2);
     }
