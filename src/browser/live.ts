@@ -1,6 +1,5 @@
 import type { Idiomorph as Library } from 'idiomorph';
-import { showConnection, showLoss } from './connection.ts';
-import { localizeTimes } from './times.ts';
+import { localizeTimes, localTime } from './times.ts';
 
 /** A script of its own defines it, because browsers cannot import a package by its name. */
 declare const Idiomorph: typeof Library;
@@ -9,6 +8,38 @@ declare const Idiomorph: typeof Library;
 const POLL_MS = 16_000;
 const TIMEOUT_MS = 12_000;
 const RETRY_MS = 5000;
+
+const banner = document.getElementById('disconnected') as HTMLElement;
+
+/** The title begins with the state. */
+const readShown = () => ({ atMs: Date.now(), title: document.title.split(' · ') });
+let shown = readShown();
+
+/** Call it after an update, which has restored the headline, the title and the icon. */
+function showConnection(): void {
+  shown = readShown();
+  banner.hidden = true;
+}
+
+/** @param status of the answer, if there was one */
+function showLoss(status: unknown): void {
+  const isRefused = status === 401 || status === 403;
+  const headline = isRefused ? 'rackwatch has refused the login' : 'No connection to rackwatch';
+  const [state, ...names] = shown.title;
+  const text = `${headline}. The last known state, from ${localTime('moment', shown.atMs)}, was: ${state}.`;
+  if (banner.textContent !== text) banner.textContent = text;
+  banner.hidden = false;
+  document.title = [isRefused ? 'Login refused' : 'No connection', ...names].join(' · ');
+  document.querySelector('link[rel=icon]')?.setAttribute('href', banner.dataset['icon'] ?? '');
+  document.querySelector('.heading h1')?.replaceChildren(headline);
+  const mark = document.querySelector('.heading > .mark');
+  for (const [name, value] of Object.entries({
+    class: 'state mark unknown',
+    title: 'Unknown',
+    'aria-label': 'Unknown',
+  }))
+    mark?.setAttribute(name, value);
+}
 
 /** The address of a path of rackwatch, which may be below a reverse proxy. */
 export const urlOf = (path: string): URL => new URL(`${document.body.dataset['root']}${path}`, location.href);

@@ -8,9 +8,10 @@ import { sendText } from './send-metrics.ts';
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 
 const stylesheets = ['base', 'menus', 'layout', 'cards', 'tables', 'drawings', 'rack', 'week', 'moment', 'narrow'];
+/** After a refused upgrade, the old process serves the new scripts, so they can only import names that it knows. */
 const scripts = [
   'usage/format',
-  ...['main', 'charts', 'connection', 'forms', 'live', 'search', 'times'].map((name) => `browser/${name}`),
+  ...['main', 'charts', 'forms', 'live', 'search', 'times'].map((name) => `browser/${name}`),
 ];
 
 /** Returns the text of each file. The compiler does not copy the stylesheets, so they are read from `src`. */

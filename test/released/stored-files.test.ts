@@ -7,6 +7,8 @@ import { HistoryFile } from '../../src/verdict/history/history-file.ts';
 import { readAcceptances } from '../../src/verdict/silences/acceptances/files.ts';
 import { readSeenFaults } from '../../src/verdict/silences/acceptances/seen-faults.ts';
 import { readPlannedWork } from '../../src/verdict/silences/planned-work/file.ts';
+import { restoreState } from '../../src/verdict/store/stored-state.ts';
+import { verdictSchema } from '../../src/verdict/store/verdict-format.ts';
 import { linesOf, pathOf, read, releasesWith } from './releases.ts';
 
 // A running rackwatch drops old spans and faults, so these tests read the files at the time of their recording.
@@ -57,4 +59,15 @@ describe.each(releasesWith('setup/.setup.v1.json'))('the newer files of %s are r
   test('reload.v1.json', () => {
     expect(readReloadResult(root)).toMatchObject(stored('run/rackwatch/reload.v1.json'));
   });
+});
+
+test('the alerts that were pending in the Prometheus of 0.9.0 keep their delay', () => {
+  const stored = verdictSchema.parse(JSON.parse(read('22dbd9e', 'state/state.json.verdict')));
+  const listPending = (verdict: typeof stored) =>
+    [...restoreState(verdict, stored.atMs + 1000).activeAlerts.values()].map(
+      ({ fault, pendingMs, phase }) => `${fault.name} ${phase} ${pendingMs}`,
+    );
+  expect(listPending(stored)).toContain('InstanceDiskNearlyFull pending 24193');
+  expect(listPending(stored).join(), 'it is accepted').not.toContain('BmcPsuFailed');
+  expect(listPending({ ...stored, pendingAlerts: [] })).toEqual([]);
 });

@@ -1,9 +1,9 @@
-import type { DatedFinding } from '../../checks/framework/finding.ts';
+import { type DatedFinding, mutedUntilOf } from '../../checks/framework/finding.ts';
 import { faultsByName } from '../../checks/index.ts';
 import { timing } from '../../model/timing.ts';
 import { type ActiveAlert, listFiring, resumeAlert } from '../alerts/lifecycle.ts';
 import type { ResolvingAlert } from '../alerts/resolved.ts';
-import { type AlertSeries, keyOfSeries, listLabels } from '../alerts/series.ts';
+import { type AlertSeries, isFault, keyOfSeries, listLabels } from '../alerts/series.ts';
 import { type EvaluatorState, previousFindingsOf } from '../state.ts';
 import type { StoredActiveAlert, StoredVerdict } from './verdict-format.ts';
 
@@ -38,7 +38,7 @@ const storeSeries = ({ fault, findings, labels, value }: AlertSeries): StoredAct
 });
 
 export function restoreAlerts(
-  { hiddenFindings = [], notifiedAlerts = [], pendingAlerts = [], resolvingAlerts = [] }: StoredAlerts,
+  { atMs, hiddenFindings = [], notifiedAlerts = [], pendingAlerts, resolvingAlerts = [] }: StoredVerdict,
   ofVerdict: readonly DatedFinding[],
   absentMs: number,
 ): Pick<EvaluatorState, 'activeAlerts' | 'resolvingAlerts'> {
@@ -51,7 +51,7 @@ export function restoreAlerts(
     return series ? resumeAlert(series, pendingMs) : [];
   };
   const active = [
-    ...pendingAlerts.flatMap((alert) => resume(alert, alert.pendingMs + countedMs)),
+    ...(pendingAlerts ?? derivePending(ofVerdict, atMs)).flatMap((alert) => resume(alert, alert.pendingMs + countedMs)),
     ...notifiedAlerts.flatMap((alert) => resume(alert)),
   ];
   // Prometheus may not have scraped their reasons before the last process stopped.
@@ -61,6 +61,19 @@ export function restoreAlerts(
   });
   return { activeAlerts: byKey(active), resolvingAlerts: byKey(resolving) };
 }
+
+/**
+ * Release 0.9 left the delays to Prometheus, and stored no pending alerts. They have been pending since their findings began.
+ * An alert that selects its findings needs current data for that, so its delay starts again.
+ */
+const derivePending = (findings: readonly DatedFinding[], atMs: number): NonNullable<StoredAlerts['pendingAlerts']> =>
+  findings.flatMap((finding) => {
+    const fault = faultsByName.get(finding.check);
+    const isReported = isFault(finding) && !finding.cause && !finding.mayBeRequested && !mutedUntilOf(finding);
+    if (!fault || fault.alert.firesFor || !isReported) return [];
+    const stored = { alert: fault.name, value: 1, findings: [finding.key], pendingMs: atMs - finding.sinceMs };
+    return listLabels(fault, finding).map((labels) => ({ ...stored, labels }));
+  });
 
 function restoreSeries(stored: StoredActiveAlert, all: ReadonlyMap<string, DatedFinding>): AlertSeries | undefined {
   const fault = faultsByName.get(stored.alert);

@@ -10,18 +10,24 @@ import { type BootedDebian, bootDebianOnLoopback } from './booted-debian.ts';
 interface SentAlert {
   readonly status: 'firing' | 'resolved';
   readonly labels: Readonly<Record<string, string>>;
+  readonly annotations: Readonly<Record<string, string>>;
 }
 
 const limits = { 'InstanceDown.for': '1s', 'InstanceEndedByItself.for': '1s', 'MemberOffline.for': '1s' };
 
-/** Runs `init`, keeps only the source `lxd`, and adds the first server's BMC and the receivers. ntfy uses the templates, and the webhook shows the labels. */
-async function initialize({ hostPath, inside }: BootedDebian, rack: DemoRack, sinkUrl: string): Promise<void> {
+/** Runs `init`, keeps only the source `lxd`, and adds the first server's BMC and the receivers. */
+async function initialize(
+  { hostPath, inside }: BootedDebian,
+  rack: DemoRack,
+  sinkUrl: string,
+  kinds: readonly string[],
+): Promise<void> {
   const lxd = rack.sources.lxd as { certificate: string; endpoints: string[]; key_file: string };
   copyFileSync(lxd.certificate, hostPath('/srv/client.crt'));
   copyFileSync(lxd.key_file, hostPath('/srv/client.key'));
   await inside(`chmod 644 /srv/client.*
     rackwatch init --yes --endpoint ${lxd.endpoints[0]} --certificate /srv/client.crt --key /srv/client.key`);
-  const notify = ['ntfy', 'webhook'].map((kind) => {
+  const notify = kinds.map((kind) => {
     writeFileSync(hostPath(`/etc/rackwatch/${kind}.url`), `${sinkUrl}/${kind}`, { mode: 0o640 });
     return { [kind]: { url_file: `${kind}.url` } };
   });
@@ -32,11 +38,17 @@ async function initialize({ hostPath, inside }: BootedDebian, rack: DemoRack, si
     const config = parse(text) as { sources: { lxd: object } };
     return stringify({ ...config, sources: { lxd: config.sources.lxd, bmc }, limits, notify });
   });
-  await inside('rackwatch configure --for debian');
 }
 
-/** Debian 12 with a package of rackwatch, Prometheus and Alertmanager, set up for the demo. The services need a restart. */
-export async function installSite(installed: string, ...otherPackages: readonly string[]) {
+/**
+ * Debian 12 with a package of rackwatch that reads the demo, and with Prometheus and Alertmanager, which are not configured yet.
+ * @param receivers ntfy uses the templates, and the webhook shows the labels
+ */
+export async function installSite(
+  receivers: readonly ('ntfy' | 'webhook')[],
+  installed: string,
+  ...otherPackages: readonly string[]
+) {
   const debian = await bootDebianOnLoopback('bare12', installed, ...otherPackages);
   onTestFinished(debian.stop);
   const rack = await startDemoRack();
@@ -45,9 +57,10 @@ export async function installSite(installed: string, ...otherPackages: readonly 
   await debian.inside(`echo "127.0.0.1 localhost $(hostname)" >/etc/hosts
     echo 'APT::Get::Assume-Yes "true";' >/etc/apt/apt.conf.d/yes
     apt-get install --no-install-recommends ./${basename(installed)} prometheus prometheus-alertmanager ca-certificates`);
-  await initialize(debian, rack, sink.url);
+  await initialize(debian, rack, sink.url, receivers);
   return {
     ...debian,
+    sinkUrl: sink.url,
     state: rack.state,
     readVerdict: async () => JSON.parse(await debian.get('/api/verdict')) as VerdictResponse,
     forgetMessages: () => void sink.requests.splice(0),

@@ -4,18 +4,20 @@ import { expect, test } from 'vitest';
 import { crash, start } from '../../alerts/messages/play.ts';
 import { listFiles } from '../../cli/configure/folder.ts';
 import { editFile } from '../../cli/configure/installation.ts';
-import { adapt, block } from '../../docs/recipes.ts';
+import { adapt, listBlocks } from '../../docs/recipes.ts';
 import { LATEST_RELEASE } from '../../released/releases.ts';
 import { eventually } from '../../support/eventually.ts';
 import { describeLab } from '../../support/labs/lab.ts';
 import { importDashboards, listFilledGraphs } from './imported-dashboards.ts';
 import { installSite, type Site } from './notified-site.ts';
+import { followPrintedSteps } from './own-prometheus.ts';
 import { buildPackages, buildReleasedPackage } from './packages.ts';
 import { readArchive, readHistory } from './stored-state.ts';
 
-// The commands of docs/upgrading.md with both Debian packages, while a member is dead.
+// The upgrade steps of the changelog with both Debian packages, while a member is dead.
 
-const [INSTALL = '', CONFIGURE = ''] = block('sh', /^sudo apt install \.\/rackwatch_0\.10/).split('\n');
+const changelog = readFileSync(new URL('../../../CHANGELOG.md', import.meta.url), 'utf8');
+const [BACKUP = '', INSTALL = '', CONFIGURE = ''] = listBlocks(changelog, 'sh').map((text) => text.trim());
 
 const ALERTMANAGER_FILE = '/etc/prometheus/alertmanager.yml';
 const PROMETHEUS_FILE = '/etc/prometheus/prometheus.yml';
@@ -23,6 +25,7 @@ const STATE_FOLDER = '/var/lib/rackwatch';
 const DEAD_MEMBER = 'langara';
 const [ACCEPTED, ACCEPTED_UNTIL_END, PLANNED] = ['home/photos', 'games/factorio', 'chat/matrix'];
 const SUPPLY = { inDemo: 'abydos/PS2', thing: 'supply.abydos.10.2', check: 'BmcPsuFailed' };
+const PENDING = 'StoragePoolNearlyFull';
 const POLL_MS = 1000;
 
 const thingOf = (instance: string): string => `instance.${instance.replace('/', '.')}`;
@@ -71,7 +74,7 @@ async function readStored(site: Site) {
 /** An open alert keeps firing for minutes without its series, so only a new fault proves that the chain works. */
 async function expectNewFaultSent(site: Site, instance: string): Promise<void> {
   crash(instance)(site.state);
-  await eventually(() => expect(site.listTitles().join('\n')).toContain(basename(instance)));
+  await eventually(() => expect(JSON.stringify(site.listAlerts())).toContain(basename(instance)));
   start(instance)(site.state);
 }
 
@@ -86,16 +89,14 @@ async function expectOutageSent(site: Site): Promise<void> {
   site.forgetMessages();
   await eventually(() => {
     expect(site.listAlerts()).toContainEqual(ofOutage('Outage', 'firing'));
-    expect(site.listTitles()).toContainEqual(expect.stringMatching(`^(?!Resolved).*${DEAD_MEMBER} is `));
+    expect(JSON.stringify(site.listAlerts())).toContain(`${DEAD_MEMBER} is `);
   });
 }
 
-/** Runs a command, and expects the messages and all that was stored before. */
-async function step(site: Site, command: string, newFault: string): Promise<void> {
+/** Expects all that was stored before the step. */
+async function step(site: Site, act: () => Promise<unknown>): Promise<void> {
   const before = await readStored(site);
-  await site.inside(command);
-  await expectNewFaultSent(site, newFault);
-  await expectOutageSent(site);
+  await act();
   const now = await eventually(() => readStored(site), POLL_MS);
   expect(now.faults).toEqual(before.faults);
   expect(now.archive).toEqual(expect.arrayContaining([...before.archive]));
@@ -106,9 +107,9 @@ async function step(site: Site, command: string, newFault: string): Promise<void
 }
 
 async function runOldRelease(site: Site): Promise<void> {
-  editFile(site.hostPath(ALERTMANAGER_FILE), edit);
   editFile(site.hostPath('/etc/default/rackwatch'), () => 'ARGS="--listen 0.0.0.0:9947"\n');
   site.state.faults.failedSupplies.add(SUPPLY.inDemo);
+  site.state.faults.localPoolRatios.set('abydos', 0.9);
   await site.inside('systemctl stop prometheus; systemctl restart rackwatch');
   await site.expectPages();
   // Any later, and it would share the history entry of an accepted crash.
@@ -132,7 +133,11 @@ async function expectRefusedUpgrade(site: Site, install: string): Promise<void> 
   const readPid = () => site.inside('systemctl show -P MainPID rackwatch');
   const pid = await readPid();
   await expect(site.inside(`${install} 2>&1`)).rejects.toThrow(/keeps running.*needs a login.*dpkg --configure -a/s);
-  await step(site, 'systemctl start rackwatch-health', 'infra/mail');
+  await step(site, async () => {
+    await site.inside('systemctl start rackwatch-health');
+    await expectNewFaultSent(site, 'infra/mail');
+    await expectOutageSent(site);
+  });
   await site.expectPages();
   expect(await readPid()).toBe(pid);
   editFile(site.hostPath('/etc/rackwatch/rackwatch.yaml'), (text) => `${text}login: none\n`);
@@ -152,15 +157,70 @@ const readMutes = async (site: Site) => ({
   plannedWork: (await site.readVerdict()).plannedWork?.map(({ name, untilMs }) => ({ name, untilMs })),
 });
 
+/** The old rules can't read the new process, and must say so. Their five minutes are left out. */
+async function expectOutdatedRulesSent(site: Site, rulesFolder: string): Promise<void> {
+  const file = site.hostPath(`${rulesFolder}/rackwatch.yml`);
+  const original = readFileSync(file, 'utf8');
+  editFile(file, (text) => adapt(text, { 'for: 5m # an upgrade': 'for: 0s # an upgrade' }));
+  await site.inside('systemctl reload prometheus');
+  const labels = expect.objectContaining({ alertname: 'RackwatchTooOld', severity: 'critical' });
+  await eventually(() => expect(site.listAlerts()).toContainEqual(expect.objectContaining({ labels })));
+  editFile(file, () => original);
+}
+
+/** With the new rules, the open outage is sent again, and so is a new fault. The pending alert has kept its delay. */
+async function expectAlerting(site: Site, newFault: string, upgradedAtMs: number): Promise<void> {
+  await expectNewFaultSent(site, newFault);
+  const labels = expect.objectContaining({
+    alertname: 'Outage',
+    member: DEAD_MEMBER,
+    ruleset: 'rackwatch',
+    alert_id: expect.any(String),
+  });
+  await eventually(() =>
+    expect(site.listAlerts()).toContainEqual(expect.objectContaining({ status: 'firing', labels })),
+  );
+  // An outage that was accepted in the last three minutes still fires, so that its closing message can say so.
+  const open = site.listAlerts().filter(({ annotations }) => !annotations['end_reason']?.startsWith('accepted until'));
+  const sent = JSON.stringify(open.map((alert) => alert.labels));
+  for (const muted of [ACCEPTED, PLANNED, SUPPLY.check, PENDING]) expect(sent).not.toContain(basename(muted));
+  const { atMs, pendingAlerts } = JSON.parse(readFileSync(site.hostPath(`${STATE_FOLDER}/state.json.verdict`), 'utf8'));
+  const { pendingMs } = pendingAlerts.find(({ alert }: { alert: string }) => alert === PENDING);
+  expect(atMs - pendingMs).toBeLessThan(upgradedAtMs);
+}
+
+/** Follows the changelog up to the new package. @returns the time at which that began */
+async function installNewRelease(site: Site, deb: string, rulesFolder: string): Promise<number> {
+  const beganAtMs = Date.now();
+  await site.inside(BACKUP);
+  expect(await site.inside('stat -c %a /root/*.tar.gz; tar tf /root/*.tar.gz')).toMatch(
+    /^600\n.*rackwatch\.yaml.*state\.json/s,
+  );
+  const install = adapt(INSTALL, { 'rackwatch_0.10.*.deb': basename(deb) });
+  await expectRefusedUpgrade(site, install);
+  await step(site, async () => {
+    await site.inside('dpkg --configure -a');
+    await expectOutdatedRulesSent(site, rulesFolder);
+  });
+  return beganAtMs;
+}
+
+async function expectNothingLost(site: Site, mutes: Awaited<ReturnType<typeof readMutes>>): Promise<void> {
+  expect(mutes.plannedWork).toMatchObject([{ name: PLANNED }]);
+  expect(await readMutes(site)).toEqual(mutes);
+  expect(await site.inside('journalctl -u rackwatch')).not.toMatch(/cannot read the|cannot be read|skipping records/);
+}
+
+const buildBoth = () => Promise.all([buildReleasedPackage(LATEST_RELEASE), buildPackages()]);
+
 describeLab(['monitoring host', 'debian package'], () => {
-  test('the latest release upgrades with nothing lost, and notifies in each state', {
-    timeout: 1_800_000,
-  }, async () => {
-    const [old, { deb }] = await Promise.all([buildReleasedPackage(LATEST_RELEASE), buildPackages()]);
-    const site = await installSite(old, deb);
+  test('the full Debian setup upgrades with nothing lost, and is never silent', { timeout: 1_800_000 }, async () => {
+    const [old, { deb }] = await buildBoth();
+    const site = await installSite(['ntfy', 'webhook'], old, deb);
+    await site.inside('rackwatch configure --for debian');
+    editFile(site.hostPath(ALERTMANAGER_FILE), edit);
     await runOldRelease(site);
     const mutes = await readMutes(site);
-    expect(mutes.plannedWork).toMatchObject([{ name: PLANNED }]);
     const dashboards = importDashboards(site);
     const oldGraphs = await eventually(async () => {
       const graphs = await listFilledGraphs(dashboards);
@@ -168,17 +228,29 @@ describeLab(['monitoring host', 'debian package'], () => {
       return graphs;
     }, POLL_MS);
 
-    const install = adapt(INSTALL, { 'rackwatch_0.10.*.deb': basename(deb) });
-    await expectRefusedUpgrade(site, install);
-    await step(site, install, 'web/wiki');
+    const upgradedAtMs = await installNewRelease(site, deb, '/etc/prometheus/rules');
     expect(await site.inside('find /usr/share/rackwatch/dist -type l -o -name previous-chunks')).toBe('');
     await expectApplied(site, false);
-    // An edited prometheus.yml cannot send the logins, so they wait until the operator has taken over the new one.
+    // An edited prometheus.yml neither loads faults.yml, which an alert says, nor sends the logins, so they wait for the new one.
     editFile(site.hostPath(PROMETHEUS_FILE), (text) => `${text}# edited\n`);
-    await step(site, `${CONFIGURE} || test -e ${PROMETHEUS_FILE}.new`, 'home/media');
+    await step(site, async () => {
+      await expect(site.inside(`${CONFIGURE} 2>&1`)).rejects.toThrow('prometheus.yml.new');
+      const readAlerts = async () => (await fetch('http://127.0.0.1:9090/api/v1/alerts')).text();
+      await eventually(async () => expect(await readAlerts()).toContain('RackwatchRulesOutdated'), POLL_MS);
+    });
     expect(await askWithoutLogin()).toEqual([200, 200]);
-    await step(site, `mv ${PROMETHEUS_FILE}.new ${PROMETHEUS_FILE}\n${CONFIGURE}`, 'infra/vault');
-    await expectApplied(site, true);
+    await step(site, async () => {
+      await site.inside(
+        `mv ${PROMETHEUS_FILE}.new ${PROMETHEUS_FILE}\nmv ${ALERTMANAGER_FILE}.new ${ALERTMANAGER_FILE} || true`,
+      );
+      await site.inside(CONFIGURE);
+      await expectApplied(site, true);
+      editFile(site.hostPath(ALERTMANAGER_FILE), edit);
+      await site.inside('systemctl reload prometheus-alertmanager');
+      site.forgetMessages();
+      await expectAlerting(site, 'infra/vault', upgradedAtMs);
+    });
+    expect(site.listTitles()).toContainEqual(expect.stringMatching(`^(?!Resolved).*${DEAD_MEMBER} is `));
     expect(await askWithoutLogin()).toEqual([401, 401]);
     const password = readFileSync(site.hostPath('/etc/rackwatch/secrets/metrics.password'), 'utf8').trim();
 
@@ -186,7 +258,22 @@ describeLab(['monitoring host', 'debian package'], () => {
       const graphs = await listFilledGraphs(dashboards, `rackwatch-metrics:${password}`);
       expect(oldGraphs.filter((graph) => !graphs.includes(graph))).toEqual([]);
     }, POLL_MS);
-    expect(await readMutes(site)).toEqual(mutes);
-    expect(await site.inside('journalctl -u rackwatch')).not.toMatch(/cannot read the|cannot be read|skipping records/);
+    await expectNothingLost(site, mutes);
+  });
+
+  test('so does an existing Prometheus that scrapes an open port', { timeout: 1_800_000 }, async () => {
+    const [old, { deb }] = await buildBoth();
+    const site = await installSite([], old, deb);
+    await followPrintedSteps(site, await site.inside('rackwatch configure --for existing'));
+    await runOldRelease(site);
+    const mutes = await readMutes(site);
+
+    const upgradedAtMs = await installNewRelease(site, deb, '/etc/prometheus/rackwatch');
+    await step(site, async () => {
+      await followPrintedSteps(site, await site.inside(CONFIGURE));
+      await expectAlerting(site, 'home/media', upgradedAtMs);
+    });
+    expect(await site.inside('ls /etc/prometheus/rackwatch')).toMatch(/^faults\.yml\s+rackwatch\.yml\s*$/);
+    await expectNothingLost(site, mutes);
   });
 });
