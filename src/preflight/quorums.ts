@@ -17,6 +17,10 @@ function judgeMembers(database: ListedDatabase): readonly Outcome[] {
     const remedy = `make sure that rackwatch reaches the servers, and not only relays, in sources.ovn.${db}`;
     return servers.length > 0 ? [unknown({ ...common, text: `no ${db} database server answers`, remedy })] : [];
   }
+  if (new Set(servers.flatMap(({ clusterId }) => clusterId ?? [])).size > 1) {
+    const text = `the servers of the ${db} database belong to different clusters, so its majority cannot be counted`;
+    return [unknown({ ...common, check: 'OvnDatabaseSplit', text, remedy: 'let all of them join one cluster' })];
+  }
   if (members || !servers.some(({ model }) => model === 'clustered')) return [];
   const key = `sources.ovn.unixctl.${db}`;
   if (quorum.expected >= USUAL_SERVERS)

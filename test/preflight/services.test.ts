@@ -148,6 +148,11 @@ describe('OVN', () => {
     ]);
   });
 
+  test('servers that belong to different clusters form no majority', () => {
+    const split = names.map((name) => ({ ...server(`${name}:6642`), clusterId: name === 'c' ? 'other' : 'first' }));
+    expect(texts(southbound(...split))).toEqual(['unknown', expect.stringContaining('belong to different clusters')]);
+  });
+
   test('a source that returns no gateways has not read OVN', () => {
     const networks = [{ project: 'default', name: 'lan', kind: 'ovn' }];
     expect(texts(ask({ lxd: lxd({ networks }), ovn: [{ facts: { databases: [] } }] }))).toEqual([
