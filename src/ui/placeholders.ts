@@ -9,9 +9,11 @@ type Values = Readonly<Record<string, string | undefined>>;
 /** The values of the words in capitals that the commands of the runbooks have. */
 function valuesOf(finding: Finding, { facts }: CheckInput): Values {
   const { keys, kind } = finding.subject;
-  const [{ device, osd, peer, pool, router, switch: switchName, zone } = {}] = labelSetsOf(finding);
+  const [{ device, osd, peer, pool, project, proxy, router, switch: switchName, zone } = {}] = labelSetsOf(finding);
   const common = {
     MEMBER: finding.member,
+    PROJECT: project,
+    BACKEND: proxy,
     N: osd,
     POOL: pool,
     PEER: peer,
@@ -19,15 +21,16 @@ function valuesOf(finding: Finding, { facts }: CheckInput): Values {
     SWITCH: switchName,
     ZONE: zone,
   };
-  const inProject = (project: string | undefined, values: Values) => ({
+  const inProject = (name: string | undefined, values: Values) => ({
     ...common,
     ...values,
-    PROJECT: project,
-    P: project,
+    PROJECT: name,
+    P: name,
   });
   if (kind === 'instance' || kind === 'nic') return inProject(keys[0], { NAME: keys[1], INSTANCE: keys[1] });
   if (kind === 'program' || kind === 'dns') return inProject(keys[1], { INSTANCE: keys[2] });
   if (kind === 'network' && keys.length === 2) return inProject(keys[0], { NETWORK: keys[1] });
+  if (kind === 'northbound' || kind === 'southbound') return { ...common, ID: keys[0] };
   if (kind === 'project') return inProject(keys[0], {});
   const [namesake, other] = (router && knownInstances(facts)?.filter(({ name }) => name === router)) || [];
   return namesake && !other ? inProject(namesake.project, { ROUTER: router }) : common;
@@ -46,8 +49,26 @@ export function fillCommands(code: string, values: Values): string {
   });
 }
 
+/** The runbooks are written for LXD's snap, and for OVN's northbound database. */
+const forIncus = (code: string): string =>
+  code
+    .replaceAll(/(?<=^|[;&|] |')lxc /gm, 'incus ')
+    .replaceAll('snap.lxd.daemon', 'incus')
+    .replaceAll('/var/snap/lxd/common/lxd/logs/lxd.log', '/var/log/incus/incusd.log')
+    .replaceAll('/var/snap/lxd/common/lxd', '/var/lib/incus');
+
+const forSouthbound = (code: string): string =>
+  code
+    .replaceAll('ovnnb_db.ctl cluster', 'ovnsb_db.ctl cluster')
+    .replaceAll(/(?<=cluster\/\w+ )OVN_Northbound/g, 'OVN_Southbound');
+
 /** Adapts the commands of a runbook to a fault. */
 export function commandsFor(finding: Finding, input: CheckInput): (code: string) => string {
   const values = valuesOf(finding, input);
-  return (code) => fillCommands(code.replaceAll(/(?<=^|[;&|] )lxc /gm, `${clientOf(input)} `), values);
+  const isIncus = clientOf(input) === 'incus';
+  const isSouthbound = [finding.subject.kind, labelSetsOf(finding)[0]?.['db']].includes('southbound');
+  return (code) => {
+    const adapted = isIncus ? forIncus(code) : code;
+    return fillCommands(isSouthbound ? forSouthbound(adapted) : adapted, values);
+  };
 }

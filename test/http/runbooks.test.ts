@@ -1,7 +1,10 @@
 import { afterAll, expect, test } from 'vitest';
+import type { CheckInput } from '../../src/checks/framework/check.ts';
+import type { Finding } from '../../src/checks/framework/finding.ts';
 import { faults } from '../../src/checks/index.ts';
 import { buildServer } from '../../src/http/server.ts';
-import { fillCommands } from '../../src/ui/placeholders.ts';
+import { thingOf } from '../../src/model/things.ts';
+import { commandsFor, fillCommands } from '../../src/ui/placeholders.ts';
 import { appOf } from './fake-source.ts';
 
 const server = buildServer(appOf());
@@ -42,4 +45,17 @@ test.each([
   ['ping -N ADDRESS-OF-MEMBER OTHER', 'ping -N ADDRESS-OF-MEMBER OTHER'],
 ])('a command only gets names that stay one argument: %s', (command, filled) => {
   expect(fillCommands(command, { N: '5', MEMBER: 'a', NAME: '--force', PROJECT: "it's $HOME" })).toBe(filled);
+});
+
+test('the commands are for the server and the database of the fault', () => {
+  const finding = { member: 'a', subject: thingOf('southbound', '53e4') } as Finding;
+  const input = { facts: { of: () => [] }, targets: [{ source: 'incus' }] } as unknown as CheckInput;
+  const commands = [
+    'ovs-appctl -t /var/run/ovn/ovnnb_db.ctl cluster/kick OVN_Northbound ID',
+    "ssh MEMBER 'lxc list; systemctl status snap.lxd.daemon'",
+  ];
+  expect(commands.map(commandsFor(finding, input))).toEqual([
+    'ovs-appctl -t /var/run/ovn/ovnsb_db.ctl cluster/kick OVN_Southbound 53e4',
+    "ssh a 'incus list; systemctl status incus'",
+  ]);
 });

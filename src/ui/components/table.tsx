@@ -68,9 +68,7 @@ export function Table<Row>({
         {[children, foot]}
       </Card>
     ) : null;
-  const words = searchWords(visit);
-  const matching =
-    textOf && words.length > 0 ? table.rows.filter((row) => containsAll(textOf(row), words)) : table.rows;
+  const matching = filterRows(table.rows, textOf, searchWords(visit));
   const columns = table.columns.filter((column) => isInformative(column, table.rows, visit));
   const controls = controlsOf(visit, id, table.pageSize ?? PAGE_SIZE);
   const sorting = limit === undefined ? controls : undefined;
@@ -100,6 +98,9 @@ export function Table<Row>({
     </Card>
   );
 }
+
+const filterRows = <Row,>(rows: readonly Row[], textOf: TableProps<Row>['textOf'], words: readonly string[]) =>
+  textOf && words.length > 0 ? rows.filter((row) => containsAll(textOf(row), words)) : rows;
 
 const noteOfMeans = <Row,>(columns: readonly Column<Row>[], page: Page) =>
   columns.some(({ subtitle }) => subtitle) && readingNote(page);

@@ -1,6 +1,7 @@
 import { plural } from '../../checks/framework/finding.ts';
 import { faults } from '../../checks/index.ts';
 import { instanceName } from '../../model/instances/index-of-instances.ts';
+import { parsePrefix } from '../../model/routing/prefix.ts';
 import { listVolumes } from '../../model/storage/volumes.ts';
 import { thingOf } from '../../model/things.ts';
 import { sessionThing } from '../../model/things-of-facts.ts';
@@ -100,7 +101,10 @@ const listNetworks = (page: Page): readonly Match[] => [
     kind: 'network',
     name: row.id,
     url: urlOf('networks', row.network.project, row.network.name),
-    aliases: textOfNetwork(row).split(' ').slice(2),
+    aliases: textOfNetwork(row)
+      .split(' ')
+      .slice(2)
+      .flatMap((word) => [...new Set([word, parsePrefix(word)?.text ?? word])]),
     status: row.status,
   })),
   ...routerRows(page).flatMap((row) => {
@@ -178,7 +182,12 @@ function find(page: Page, words: readonly string[]): readonly Match[] {
   const matching = (list: readonly Match[]) =>
     list.filter(({ aliases = [], kind, name }) => containsAll(`${kind} ${name} ${aliases}`, words));
   const rankOf = ({ aliases = [], kind, name }: Match) => {
-    const names = [name, name.slice(name.indexOf('/') + 1), ...aliases].map((one) => one.toLowerCase());
+    const names = [
+      name,
+      name.slice(name.indexOf('/') + 1),
+      ...aliases.map((alias) => alias.replace(/\/\d+$/, '')),
+      ...aliases,
+    ].map((one) => one.toLowerCase());
     if (words.some((word) => names.includes(word))) return 0;
     return kind !== 'runbook' && words.some((word) => names.some((one) => one.startsWith(word))) ? 1 : 2;
   };

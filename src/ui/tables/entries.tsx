@@ -10,7 +10,7 @@ import { stateColumn } from '../components/columns.tsx';
 import type { Column } from '../components/table.tsx';
 import type { Page } from '../context.ts';
 import { wordOf } from '../looks.ts';
-import { urlOf } from '../urls.ts';
+import { runbookUrl } from '../urls.ts';
 
 type Entry = Omit<LogEntry, 'size'>;
 
@@ -64,7 +64,9 @@ export function entryColumns(page: Page, isSought?: (subject: Subject) => boolea
       title: 'Runbook',
       kind: 'text',
       value: ({ check }) => check,
-      cell: ({ check }) => <Link to={urlOf('runbooks', check)}>{check}</Link>,
+      cell: ({ check, thing, toMs }) => (
+        <Link to={runbookUrl({ check, thing: toMs === undefined ? thing : undefined })}>{check}</Link>
+      ),
     },
   } satisfies Record<string, Column<Entry>>;
 }

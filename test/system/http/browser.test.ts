@@ -114,6 +114,7 @@ describeLab('chromium', () => {
 
   test('a page without a connection shows that it is outdated, until the connection returns', async () => {
     const page = await demo.open('');
+    await waitForState(page, 'ok');
     await page.route(demo.url, (route) => route.abort());
     await page
       .getByRole('alert')
@@ -177,8 +178,7 @@ describeLab('chromium', () => {
     await runbook.click();
     await page.getByRole('heading', { name: 'Diagnosis' }).waitFor();
     await page.getByRole('link', { name: 'Back to the overview' }).waitFor();
-    await page.goto(page.url().replace('BmcPoweredOff', 'MemberOffline'));
-    expect(await page.locator('article').textContent()).toMatch(/^(?!.*MEMBER).*langara/s);
+    expect(await page.locator('main').textContent()).toMatch(/^(?!.*MEMBER).*langara/s);
   });
 
   test.each(screens.slice(2))(
