@@ -9,6 +9,7 @@ import { restartCommand } from './debian.ts';
 import { grafanaAdditions, listShippedUids } from './grafana.ts';
 import { programLogins } from './monitoring-logins.ts';
 import { listMounts } from './mounts.ts';
+import { OWN_RULES_FOLDER, readOwnRules } from './own-rules.ts';
 import { guestJob, prometheusAdditions } from './prometheus.ts';
 import { readProxy, usesProxyLogin } from './proxy.ts';
 import { listReceivers } from './receivers.ts';
@@ -108,6 +109,9 @@ export function describeAdditions(file: string, config: Config): readonly string
     removeCopies(RULES_FOLDER, '*.yml', '^# Written by .rackwatch configure'),
     `  ${sudo}cp -rT ${inFolder('alerts/rules')} ${RULES_FOLDER}`,
     ...listAccessCommands(file, access),
+    ...(readOwnRules(file).length > 0
+      ? [`! Your Prometheus doesn't load ${inFolder(OWN_RULES_FOLDER)}. Put those files with its other rules.`]
+      : []),
     '',
     ...yamlBlock(prometheusAdditions(RULES_FOLDER, site, access)),
     '',

@@ -12,7 +12,12 @@ function setUp() {
   const { file, folder, read } = createFolder({});
   mkdirSync(join(folder, 'rules.d'));
   const save = (name: string, text: string | Buffer) => writeFileSync(join(folder, 'rules.d', name), text);
-  return { folder, read, save, configure: () => runCommand('configure', '--config', file) };
+  return {
+    folder,
+    read,
+    save,
+    configure: (...options: string[]) => runCommand('configure', '--config', file, ...options),
+  };
 }
 
 test('Prometheus gets a copy of each rule file, until it is deleted', async () => {
@@ -26,6 +31,12 @@ test('Prometheus gets a copy of each rule file, until it is deleted', async () =
   rmSync(join(folder, 'rules.d'), { recursive: true });
   await configure();
   expect(existsSync(join(folder, 'alerts/rules.d'))).toBe(false);
+});
+
+test("with the operator's own Prometheus, configure says that the files are not loaded", async () => {
+  const { configure, save } = setUp();
+  save('shop.yml', example);
+  expect((await configure('--for', 'existing')).stdout).toMatch(/doesn't load \S+rules\.d/);
 });
 
 test.each<[string, string | Buffer, string]>([
