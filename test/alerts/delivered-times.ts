@@ -10,7 +10,8 @@ import { startMessengers } from './messengers.ts';
 
 const SPEED = 15 / slowdown;
 const SCRAPE_MS = 4000 * slowdown;
-const WAIT_MS = 180_000 * slowdown;
+/** rackwatch keeps an alert for three real minutes after the repair. */
+const WAIT_MS = 300_000 * slowdown;
 const ZONE = 'Asia/Kathmandu';
 
 const minuteOf = (atMs: number): string => new Date(atMs).toLocaleString('sv', { timeZone: ZONE }).slice(0, 16);

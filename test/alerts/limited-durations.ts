@@ -25,7 +25,7 @@ export function limitDurations(rules: string, factor: number): string {
           /(^\s*(?:for|keep_firing_for): | offset )(\d\w+)/,
           (_, key: string, duration: string) => key + limitFor(duration),
         )
-        .replaceAll(/\[(\w+)(:\w+)?\]/g, (_, duration: string, step?: string) =>
+        .replaceAll(/\[(\d+[a-z]\w*)(:\w+)?\]/g, (_, duration: string, step?: string) =>
           step === undefined ? `[${limitRange(duration)}]` : `[${limitRange(duration)}:2000ms]`,
         );
     })

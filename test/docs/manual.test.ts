@@ -4,8 +4,6 @@ import { parse, stringify } from 'yaml';
 import { listReceivers } from '../../src/cli/configure/receivers.ts';
 import { loadConfig } from '../../src/config/load.ts';
 import { receiverKinds } from '../../src/config/notify.ts';
-import { parseConfig } from '../../src/config/problems.ts';
-import { configSchema } from '../../src/config/schema.ts';
 import { insights } from '../../src/insights/index.ts';
 import { sources } from '../../src/sources/index.ts';
 import { root } from '../../tools/docs/generated-files.ts';
@@ -46,8 +44,8 @@ test.each(sources.map(({ name }) => name))('the page of the source %s has a vali
   const example = findExample(name);
   expect(example, 'a placeholder would pass as the name of a file').not.toContain('…');
   const cluster = name === 'incus' ? {} : parse(findExample('lxd')).sources;
-  const text = stringify({ sources: { ...cluster, ...parse(example).sources } });
-  expect(parseConfig(configSchema(sources, insights), text, name).sources).toHaveProperty(name);
+  const file = configFile(stringify({ sources: { ...cluster, ...parse(example).sources } }));
+  expect(loadConfig(file, sources, insights).sources).toHaveProperty(name);
   expect(read('docs/reference/metrics.md')).toContain(`(metrics/${name}.md)`);
 });
 

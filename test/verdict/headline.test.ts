@@ -139,7 +139,7 @@ describe('a layer without a source', () => {
   test('is not named once it is declared', () => {
     const layers = listLayers(viewOf(observed), { sources: ['lxd'], notMonitored: ['ceph', 'bgp', 'linstor'] });
     const { sentence, verified } = verdictOf(observed, { layers });
-    expect([sentence, verified]).toEqual(['All is well.', ['3 of 3 servers are online']]);
+    expect([sentence, verified]).toMatchObject(['All is well.', [{ text: '3 of 3 servers are online' }]]);
   });
 });
 

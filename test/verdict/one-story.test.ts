@@ -114,7 +114,7 @@ test.each([
   const previous = judge(lxd({ instances: before })).verdict;
   const { headline, lost, verified } = judge({ ...lxd({ instances }, { b: 'offline' }), bmc }, previous);
   expect([headline, lost]).toEqual([text, ['p/web']]);
-  expect(verified).toContain('1 of 2 instances run');
+  expect(verified).toContainEqual({ text: '1 of 2 instances run', isComplete: false, part: 'instances' });
 });
 
 test('each fault with a check has an action, and no other one', () => {

@@ -90,7 +90,7 @@ describe('the names of an incident', () => {
     expect(['p/web', 'p/db'].map((word) => found(serving, word).length)).toEqual([1, 0]);
     serving.restart(370 * 24 * 60);
     rmSync(`${serving.stateFile}.history`);
-    expect(found(serving.pass(1), 'WEB').map((row) => row[4])).toEqual(['p/web']);
+    expect(found(serving.pass(1), 'WEB').map((row) => row[5])).toEqual(['p/web']);
   });
 
   test('outlast a crash of rackwatch, and each has its own duration', () => {

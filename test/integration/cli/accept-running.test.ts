@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { parse, stringify } from 'yaml';
 import type { DatedFinding } from '../../../src/checks/framework/finding.ts';
 import { scenarioGroups } from '../../../src/demo/scenarios/index.ts';
@@ -196,12 +196,14 @@ test('the name and the command on the page accept a stopped instance', async () 
   await scrapeUntil((findings) => expect(findings.find(isDown)?.state).toBe('broken'));
   const command = `rackwatch accept --config ${config} InstanceDown instance.infra.mail --until `;
   expect((await server.inject('/')).body).toContain(command);
+  vi.stubEnv('SUDO_USER', 'ann');
+  onTestFinished(() => void vi.unstubAllEnvs());
   expect(await runCommand('accept', '--config', config, 'InstanceDown', 'infra/mail', ...until)).toMatchObject({
     code: 0,
   });
   expect(app.verdict().state).toBe('ok');
   await app.scrape(app.deadline());
-  expect((await server.inject('/')).body).toContain('Accepted until 2999-01-31');
+  expect((await server.inject('/')).body).toMatch(/Accepted by ann until <span[^>]*>31 Jan/);
 });
 
 test('--until end outlasts a failed read and a restart, but does not cover the next fault', async () => {

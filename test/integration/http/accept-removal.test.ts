@@ -31,9 +31,12 @@ test('"Removed on purpose" forgets one missing thing, and not its namesakes or w
   const remove = async (router: string) => {
     const headers = { 'content-type': 'application/x-www-form-urlencoded', ...login };
     const payload = String(new URLSearchParams({ token, finding: keyOf(router), removed: '' }));
-    return (await server.inject({ method: 'POST', url: '/accept', headers, payload })).statusCode;
+    return server.inject({ method: 'POST', url: '/accept', headers, payload });
   };
-  expect([await remove('frr1'), await remove('frr1'), await remove('frr2')]).toEqual([303, 404, 404]);
+  const responses = [await remove('frr1'), await remove('frr1'), await remove('frr2')];
+  expect(responses.map(({ statusCode }) => statusCode)).toEqual([303, 404, 404]);
   expect(lostDaemons(findingsOf(app.verdict()))).toEqual([keyOf('frr2'), keyOf('frr3')]);
-  expect(await overview()).toContain('Accepted the removal of bgpd of frr1');
+  const confirmation = await server.inject({ url: String(responses[0]?.headers.location).slice(1), headers: login });
+  expect(confirmation.body).toContain('Accepted the removal of bgpd of frr1');
+  expect(await overview()).not.toContain('Accepted the removal');
 });

@@ -56,7 +56,7 @@ test('the button accepts its fault, and the page shows that at once', async () =
     expect.stringMatching(/^\.\/\?done=/),
     [fields.finding],
   ]);
-  expect(await get('/')).toContain('Accepted until 2999-01-31');
+  expect(await get('/')).toMatch(/Accepted by ann until <span[^>]*>31 Jan/);
 });
 
 test.each([
@@ -90,7 +90,7 @@ test.each(['1h', '08:00', '7d', 'end'])('the button %s accepts the fault, and an
   const { get, page, post } = await start();
   expect(page).toContain(`name="until" value="${until}"`);
   await post({ until });
-  expect(await get('/')).toMatch(/Accepted until.*End acceptance/);
+  expect(await get('/')).toMatch(/Accepted by \S+ until.*End acceptance/);
   await post({ revoke: '' });
   expect(await get('/')).not.toContain('Accepted until');
 });

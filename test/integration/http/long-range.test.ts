@@ -9,7 +9,7 @@ import { watchRack } from '../../verdict/watched-rack.ts';
 /** 400,000 values, which take two turns to read. Only the first instance still exists. */
 function fillArchive(stateFile: string): void {
   const ids = ['web/blog', ...Array.from({ length: 7999 }, (_, index) => `deleted/${index}`)];
-  const means = ids.map((id) => [['instanceMemory', id], { value: 2 ** 40 }] as const);
+  const means = ids.map((id) => [['instanceReceive', id], { value: 2 ** 30 }] as const);
   const files = new ValueFiles(new Journals(stateFile, () => undefined));
   const endMs = Math.floor(Date.now() / HOUR_MS) * HOUR_MS;
   for (let fromMs = endMs - 50 * DAY_MS; fromMs < endMs; fromMs += DAY_MS)
@@ -30,5 +30,5 @@ test('a page with a long range lets other work run while it reads the archive, a
 
   expect([...readsAtTurns].filter((count) => count > 0 && count < countReads())).not.toEqual([]);
   expect(body).not.toContain('Still loading');
-  expect(rowsOf(body, 'Instances').join()).toMatch(/blog.*TiB/);
+  expect(rowsOf(body, 'Usage').join()).toMatch(/blog.*176 TiB/);
 });

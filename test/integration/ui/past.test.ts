@@ -170,7 +170,7 @@ test.each(['day', 'week', 'month', 'year'])('tables show and sort by the mean of
     'web 20 B',
     'new –',
   ]);
-  expect(rowsOf(cluster.page(`/?range=${range}`), 'Busiest instances')[0]).toEqual(['job p', '71 B']);
+  expect(rowsOf(cluster.page(`/?range=${range}`), 'Busiest instances')[0]).toEqual(['job p', '70.6 B']);
 });
 
 test('an update of a page reads no values again', () => {

@@ -47,7 +47,7 @@ test.each([
 
 test('no sentence about the hardware hides the missing server', async () => {
   const { parts, verified } = await read('bmc', { targets: withoutOrilla('bmc', 'targets') });
-  expect(verified).toContain('2 of 2 BMCs answer, but no BMC is read for orilla');
+  expect(verified?.map(({ text }) => text)).toContain('2 of 2 BMCs answer, but no BMC is read for orilla');
   expect(JSON.stringify(parts)).not.toContain('All hardware is healthy');
 });
 
