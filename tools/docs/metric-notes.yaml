@@ -17,10 +17,10 @@ bmc_power_limit_watts: "Redfish only. Absent if no limit is set."
 bmc_sel_events_total: "IPMI only. Deassertions are not counted. Restarts at 0 when the log is cleared. If the log has more than 64 entries at the first read, only later entries are counted."
 bmc_sel_free_bytes: "IPMI only. Most boards stop recording events when the log is full."
 bmc_sel_held_entries: "IPMI only. `severity` is `unknown` for entries that only the vendor can decode. Absent until all entries are read, which takes up to half an hour, or hours on a slow board."
-bmc_sel_overwrites: "IPMI only. Absent until the full log has taken a further entry. Such a ring is never \"nearly full\"."
-bmc_sensor_state: "`state=\"absent\"` is 1 for an IPMI sensor without a reading, and for a component that is not installed. A sensor has no series if the BMC reports no state for it, or if only the vendor can interpret the state."
+bmc_sel_overwrites: 'IPMI only. Absent until the full log has taken a further entry. Such a ring is never "nearly full".'
+bmc_sensor_state: '`state="absent"` is 1 for an IPMI sensor without a reading, and for a component that is not installed. A sensor has no series if the BMC reports no state for it, or if only the vendor can interpret the state.'
 bmc_sensor_unpowered_info: "Only exists while [the sensor's supply](../../systems/bmc.md#sensors-of-a-power-supply) is down."
-bmc_sensor_value: "In `unit=\"ipmi_unit_<n>\"`, `<n>` is a unit code from table 43-15 of the IPMI specification."
+bmc_sensor_value: 'In `unit="ipmi_unit_<n>"`, `<n>` is a unit code from table 43-15 of the IPMI specification.'
 bmc_sensors_skipped: "IPMI only. `event_only`: the sensor only generates events and has no reading. `system_software`, `other_controller`: the sensor does not belong to the BMC. `oem`: its states are vendor-specific. `undecodable`: its record is invalid or unreadable. `failed`: the request for its reading failed."
 bmc_sessions_total: "Increases in every cycle if `keep_session` is `false`, or if the BMC keeps dropping the session."
 bmc_temperature_celsius: "Absent for a sensor without a reading."
@@ -80,7 +80,7 @@ lxd_cluster_member_clock_offset_seconds: "The resolution is one second. Other me
 lxd_cluster_member_info: "A standalone server is exposed as a cluster with one member."
 lxd_cluster_member_load_average: "Absent if the server does not report it."
 lxd_cluster_member_role: "`role` is `database-leader`, `database` (has a vote), `database-standby`, `control-plane`, `event-hub` or `ovn-chassis`."
-lxd_cluster_member_status: "An evacuated member keeps the status \"evacuated\" when it goes offline."
+lxd_cluster_member_status: 'An evacuated member keeps the status "evacuated" when it goes offline.'
 lxd_cluster_member_uptime_seconds: "Absent if the server does not report it (LXD 5.0)."
 lxd_events_connected: "Events during an interruption are missing in `rackwatch_lifecycle_events_total`."
 lxd_instance_agent_up: "Follows `/1.0/metrics` with the next scrape."
@@ -91,7 +91,7 @@ lxd_instance_newest_backup_timestamp_seconds: "Absent without a backup. Exported
 lxd_instance_newest_snapshot_timestamp_seconds: "Absent without a snapshot."
 lxd_instance_processes: "At most five minutes old. Absent if the instance is not running."
 lxd_instance_snapshot_deadline_timestamp_seconds: "The deadline is a base time plus twice the longest interval of `snapshots.schedule`. The base time is the latest of: newest snapshot, start of the instance, change of the schedule, and its first read (only if there is no snapshot). Absent without a schedule, if each snapshot expires before the next is taken, or if the instance is stopped and the schedule does not apply to stopped instances."
-lxd_instance_state: "All states are 0 during a transition, such as starting or stopping. \"error\" means that the member does not answer, or that the instance itself is broken: a hanging virtual machine, or a full pool."
+lxd_instance_state: 'All states are 0 during a transition, such as starting or stopping. "error" means that the member does not answer, or that the instance itself is broken: a hanging virtual machine, or a full pool.'
 lxd_link_bond_legs_up: "Also for a bond below a selected link, with the role of that link. Absent if the carrier of a port is unknown."
 lxd_link_speed_bytes_per_second: "The sum of the working ports below the link; one port for a bond in the mode `active-backup`. Absent if no port reports a current speed."
 lxd_link_up: "Absent if the server cannot report the carrier; `rackwatch_link_up` may then have it."
@@ -104,7 +104,7 @@ lxd_network_load_balancers: "Absent if the type of the network or the version of
 lxd_network_member_up: "Only in a cluster."
 lxd_network_peer_state: "`target` is PROJECT/NETWORK or a network integration. `pending`: the other side has no peer yet. `errored`: the other side was deleted, and `target` is empty."
 lxd_network_up: "A network is not active if it was not completely created, or if a standalone server has not started it."
-lxd_operations_running: "`description` is a fixed text of the server, such as \"Creating instance\"."
+lxd_operations_running: '`description` is a fixed text of the server, such as "Creating instance".'
 lxd_project_images: "Absent for a project that uses the images of the project `default`."
 lxd_project_images_auto_updated_timestamp_seconds: "Absent if the project has no automatically updated image."
 lxd_project_images_size_bytes: "An image on several members is counted once."
@@ -228,7 +228,7 @@ rackwatch_expected_missing: "The thing existed before, or is listed in the confi
 rackwatch_impossible_samples: "A sample is impossible if it is a count or size below 0 or above 2^63, or if its value is not a number."
 rackwatch_instance_cpu_limit_cores: "Pinned CPUs are counted. Absent without a limit. The default for virtual machines is 1 CPU."
 rackwatch_instance_displaced: "Absent unless the original member of the instance is online and not in maintenance."
-rackwatch_instance_down: "Absent if its member does not answer. An instance in the state \"error\" on a reachable member is down."
+rackwatch_instance_down: 'Absent if its member does not answer. An instance in the state "error" on a reachable member is down.'
 rackwatch_instance_ended_by_itself: "The instance was shut down from inside, or its init process or QEMU ended. Also 1 if that is [no fault](../expected-instances.md). Absent if rackwatch has not received the shutdown event."
 rackwatch_instance_expected_running: "Derived from `boot.autostart`, `boot.autorestart` (Incus) unless a user has stopped it, or the state before the last stop of its host. Absent if its member does not answer."
 rackwatch_instance_memory_limit_bytes: "A percentage in `limits.memory` is converted to bytes when the memory of the host is known. Absent without a limit. The default for virtual machines is 1 GiB. For one with an agent, this is the part that its kernel leaves to programs."
@@ -246,7 +246,7 @@ rackwatch_member_maintenance_phase: "All phases are 0 outside of maintenance. Ab
 rackwatch_member_maintenance_start_timestamp_seconds: "If rackwatch was started during the maintenance, this is the earliest start time of a moved container, or the time at which rackwatch first saw the maintenance."
 rackwatch_member_memory_total_bytes: "`MemTotal` of the kernel, or the installed memory if nothing reports `MemTotal` (LXD 5.0 without node_exporter)."
 rackwatch_member_memory_used_bytes: "Absent if it is only an upper bound: with a ZFS pool, unless node_exporter reports the size of the cache. Without node_exporter, it is at most five minutes old, includes slab, and is absent for releases of Incus that never refresh it."
-rackwatch_member_reachable: "Shows whether an evacuated member is alive. LXD keeps reporting the state \"evacuated\" after the member has failed."
+rackwatch_member_reachable: 'Shows whether an evacuated member is alive. LXD keeps reporting the state "evacuated" after the member has failed.'
 rackwatch_network_egress: "0 if a confirmed fault interrupts the path to the internet, as on the page of the network. `cut_at` names the point at which it is interrupted."
 rackwatch_osd_loss_margin_bytes: "Negative if the remaining storage is not sufficient."
 rackwatch_probe_chain_expiry_timestamp_seconds: "Covers the verified chains of all redirects. Absent with a pin."
