@@ -1,4 +1,4 @@
-import { databaseQuorum, knownDatabases, type ListedDatabase } from '../model/network/ovn-voters.ts';
+import { countClusters, databaseQuorum, knownDatabases, type ListedDatabase } from '../model/network/ovn-voters.ts';
 import { thingId } from '../model/things.ts';
 import type { Cluster } from './reboot.ts';
 import { note, type Outcome, unknown } from './result.ts';
@@ -17,7 +17,7 @@ function judgeMembers(database: ListedDatabase): readonly Outcome[] {
     const remedy = `make sure that rackwatch reaches the servers, and not only relays, in sources.ovn.${db}`;
     return servers.length > 0 ? [unknown({ ...common, text: `no ${db} database server answers`, remedy })] : [];
   }
-  if (new Set(servers.flatMap(({ clusterId }) => clusterId ?? [])).size > 1) {
+  if (countClusters(servers) > 1) {
     const text = `the servers of the ${db} database belong to different clusters, so its majority cannot be counted`;
     return [unknown({ ...common, check: 'OvnDatabaseSplit', text, remedy: 'let all of them join one cluster' })];
   }

@@ -1,4 +1,5 @@
 import { currentList } from '../../model/known-list.ts';
+import { countClusters } from '../../model/network/ovn-voters.ts';
 import { thingOf } from '../../model/things.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { forEachTarget } from '../framework/check.ts';
@@ -68,7 +69,7 @@ const ovnDatabaseSplit = defineFault({
         const leaders = servers.filter(
           ({ connected, leader, model, up }) => up && leader && connected && model !== 'standalone',
         );
-        const clusters = new Set(servers.flatMap(({ clusterId }) => clusterId ?? [])).size;
+        const clusters = countClusters(servers);
         if (leaders.length < 2 && clusters < 2) return [];
         const text =
           leaders.length < 2

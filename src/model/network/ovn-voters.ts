@@ -50,3 +50,7 @@ export function databaseQuorum(database: ListedDatabase): Quorum | undefined {
   const majority = voters.some(({ model }) => model === 'standalone') ? 1 : majorityOf(expected);
   return { working, expected, majority };
 }
+
+/** More than one means that the database is split. */
+export const countClusters = (servers: ListedDatabase['servers']): number =>
+  new Set(servers.flatMap(({ clusterId }) => clusterId ?? [])).size;
