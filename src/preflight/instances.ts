@@ -7,12 +7,12 @@ import { currentVswitches } from '../model/network/uplinks.ts';
 import { oncePerView } from '../model/once-per-view.ts';
 import { chassisBehind } from '../model/redundancy/services/gateways.ts';
 import { type Destination, isPinnedToMember } from '../model/redundancy/survival/destinations.ts';
-import { memoryFits } from '../model/redundancy/survival/memory.ts';
+import { evacuationFits } from '../model/redundancy/survival/memory.ts';
 import { thingId } from '../model/things.ts';
 import { instanceThing } from '../model/things-of-facts.ts';
 import { lxdFacts } from '../sources/lxd/facts.ts';
 import { MAX_CHANGE_DELAY_MS, ovnFacts } from '../sources/ovn/facts.ts';
-import { type Cluster, type Judge, type Reboot, withoutRootPools } from './reboot.ts';
+import type { Cluster, Judge, Reboot } from './reboot.ts';
 import { already, hasReason, holds, note, type Outcome, unknown, wouldFail } from './result.ts';
 
 /** Returns a test that each instance that is not bound to the member has a destination, and can start there. */
@@ -65,7 +65,7 @@ function judgeDestination({ instance, members, obstacle }: Destination): readonl
 }
 
 function judgeMemory({ facts, member }: Reboot): readonly Outcome[] {
-  const loss = memoryFits(withoutRootPools(facts)).get(member) ?? 'inexact';
+  const loss = evacuationFits(facts).get(member) ?? 'inexact';
   if (loss === 'inexact')
     return [note('the reported memory usage is too inexact to verify that the instances fit elsewhere')];
   const common = { check: 'MemberLossNotSurvivable', thing: thingId('server', member) } as const;

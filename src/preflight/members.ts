@@ -27,11 +27,12 @@ function warnOfOnlyEndpoint(reboot: Reboot): readonly Outcome[] {
   const endpoints = ['lxd', 'incus'].flatMap(
     (source) => clusterValues?.addresses.get(`sources.${source}.endpoints`) ?? [],
   );
+  if (endpoints.length !== 1) return [];
   const forwarded = forwardedMembers(reboot);
   const areOthersForwarded = [...membersByName(facts).keys()].every(
     (name) => name === member || forwarded.includes(name),
   );
-  if (endpoints.length !== 1 || !areOthersForwarded) return [];
+  if (!areOthersForwarded) return [];
   return [
     note(
       `rackwatch reads all members through ${endpoints[0]?.name}; if that is ${member}, it can't read any of them until ${member} is back`,

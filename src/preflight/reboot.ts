@@ -1,6 +1,5 @@
 import type { CheckInput } from '../checks/framework/check.ts';
 import type { FactsView } from '../engine/insight.ts';
-import { changeFacts, changeTargets } from '../model/changed-facts.ts';
 import { isRunning } from '../model/cluster-view.ts';
 import { instanceName } from '../model/instances/index-of-instances.ts';
 import { membersByName } from '../model/members/index-of-members.ts';
@@ -9,7 +8,7 @@ import type { Departure } from '../model/redundancy/services/remainder.ts';
 import type { Unit } from '../model/redundancy/services/service.ts';
 import { type Destination, findDestinations } from '../model/redundancy/survival/destinations.ts';
 import type { Host } from '../model/redundancy/survival/hosts.ts';
-import { type InstanceFacts, lxdFacts } from '../sources/lxd/facts.ts';
+import type { InstanceFacts } from '../sources/lxd/facts.ts';
 import type { Outcome } from './result.ts';
 
 /** The facts that are the same for the reboot of any member. */
@@ -35,7 +34,7 @@ export type Judge = (reboot: Reboot) => readonly Outcome[];
 export function planReboot(cluster: Cluster, member: string): Reboot {
   // No further evacuation moves what still runs on an evacuated member.
   const isEvacuated = membersByName(cluster.facts).get(member)?.status === 'evacuated';
-  const all = findDestinations(withoutRootPools(cluster.facts), member);
+  const all = findDestinations(cluster.facts, member, 'reboots');
   const ephemeral = all.map(({ instance }) => instance).filter(({ isEphemeral }) => isEphemeral);
   const destinations = all
     .filter(({ instance }) => !instance.isEphemeral)
@@ -66,19 +65,6 @@ function distrustFor(facts: FactsView, member: string): (unit: Unit) => boolean 
   const isDown = isOnDownHost(facts);
   return isOff(facts, member) ? (unit) => isDown(unit) && !(unit.works && unit.host.member === member) : isDown;
 }
-
-/**
- * Removes the pool of the root disk (the first in `pools`) from all instances. An evacuation copies the root disk to
- * the new member, so this pool does not tie the instance to its member. The insight `survival` keeps the pool, because
- * it models a failure, which makes the member's local pools unavailable.
- */
-export const withoutRootPools = oncePerView((facts) =>
-  changeTargets(facts, lxdFacts, (target) =>
-    changeFacts(target, ({ instances }) =>
-      instances ? { instances: instances.map((instance) => ({ ...instance, pools: instance.pools.slice(1) })) } : {},
-    ),
-  ),
-);
 
 /** What the reboot does to the daemons on a host. */
 export function fateOf(

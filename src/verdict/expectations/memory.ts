@@ -80,8 +80,10 @@ export class ThingMemory {
   readonly has: HasSeen = (thing) => this.#find(thing) !== undefined;
 
   readonly remembered: Remembered = (kind) =>
-    [...this.all()]
-      .filter((thing) => thing.kind === kind && thing.missingSinceMs === undefined)
+    [...this.#groups.values()]
+      .filter((group) => group.values().next().value?.kind === kind)
+      .flatMap((group) => [...group.values()])
+      .filter(({ missingSinceMs }) => missingSinceMs === undefined)
       .map(({ name }) => name);
 
   thingsOf(id: GroupId): Iterable<KnownThing> {

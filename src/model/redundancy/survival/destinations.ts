@@ -13,6 +13,7 @@ import { knownList } from '../../known-list.ts';
 import { usesMemory } from '../../members/host-memory.ts';
 import { membersByName, onlineMembers } from '../../members/index-of-members.ts';
 import { oncePerView } from '../../once-per-view.ts';
+import type { Departure } from '../services/remainder.ts';
 
 /**
  * Reason why no other member can run an instance. Either its evacuation policy, a local device or a local pool pins it
@@ -35,18 +36,20 @@ export interface Destination {
 
 /**
  * Finds the members to which the running instances of `lostMember` can move, by the placement rules of LXD and Incus.
+ * @param how An evacuation copies the root disk to the new member, while a failure makes all local pools unavailable.
  * @param members candidates; by default all online members that answer
  */
 export function findDestinations(
   facts: FactsView,
   lostMember: string,
+  how: Departure['how'] = 'fails',
   members: readonly MemberFacts[] = onlineMembers(facts),
 ): readonly Destination[] {
   const context = contextOf(facts);
   const candidates = members.filter(({ name }) => name !== lostMember);
   const placements = new Map<string, Placement>();
   return (instancesByMember(facts).get(lostMember) ?? []).filter(usesMemory).map((instance) => {
-    const pinReason = findPinReason(facts, instance, context);
+    const pinReason = findPinReason(facts, instance, how, context);
     if (pinReason) return { instance, members: [], obstacle: pinReason };
     const demands = demandsOf(instance, context);
     const placement = placements.get(demands) ?? place(instance, candidates, context);
@@ -63,7 +66,9 @@ export const isPinnedToMember = ({ obstacle }: Destination): boolean =>
 export const instancesWithoutDestination = oncePerView((facts): readonly Destination[] => {
   const members = [...membersByName(facts).values()];
   if (members.length < 2) return [];
-  return members.flatMap(({ name }) => findDestinations(facts, name, members)).filter(({ obstacle }) => obstacle);
+  return members
+    .flatMap(({ name }) => findDestinations(facts, name, 'fails', members))
+    .filter(({ obstacle }) => obstacle);
 });
 
 interface Context {
@@ -129,13 +134,16 @@ const movingPolicies: ReadonlySet<string | undefined> = new Set(['migrate', 'liv
 function findPinReason(
   facts: FactsView,
   instance: InstanceFacts,
+  how: Departure['how'],
   { localPools, managedNetworks }: Context,
 ): Obstacle | undefined {
   const { evacuate, parentBridges = [], pools } = instance;
   if (stoppingPolicies.has(evacuate)) return 'policy';
   const isOnLocalBridge = parentBridges.some((bridge) => managedNetworks?.has(bridge) === false);
   if ((usesLocalDevice(facts, instance) || isOnLocalBridge) && !movingPolicies.has(evacuate)) return 'device';
-  return pools.some((pool) => localPools.has(pool)) ? 'pool' : undefined;
+  // The first pool is that of the root disk.
+  const fixedPools = how === 'reboots' ? pools.slice(1) : pools;
+  return fixedPools.some((pool) => localPools.has(pool)) ? 'pool' : undefined;
 }
 
 /** 32-bit architectures that a member also supports: `ArchitecturePersonalities` of LXD and Incus. */

@@ -6,6 +6,7 @@ import { knownList } from '../../known-list.ts';
 import { type HostMemory, hostMemories, type MemoryNeed, memoryNeeds } from '../../members/host-memory.ts';
 import { membersByName, onlineMembers } from '../../members/index-of-members.ts';
 import { oncePerView } from '../../once-per-view.ts';
+import type { Departure } from '../services/remainder.ts';
 import { type Destination, findDestinations, isPinnedToMember } from './destinations.ts';
 import { type Loss, marginOf } from './loss.ts';
 
@@ -20,7 +21,7 @@ export type MemoryFit = Loss | 'hidden-by-cache' | 'inexact';
  * total usage of a host's instances is a lower bound of the host's usage, so it can only prove a shortage. There is no
  * result if the memory of an instance or of another member is unknown, or if a placement scriptlet decides.
  */
-export const memoryFits = oncePerView((facts): ReadonlyMap<string, MemoryFit> => {
+function estimateFits(facts: FactsView, how: Departure['how']): ReadonlyMap<string, MemoryFit> {
   const members = [...membersByName(facts).values()];
   const online = onlineMembers(facts).flatMap(({ name }) => hostMemories(facts).get(name) ?? []);
   const areListsKnown = knownInstances(facts) && knownList(facts, lxdFacts, 'pools');
@@ -29,10 +30,14 @@ export const memoryFits = oncePerView((facts): ReadonlyMap<string, MemoryFit> =>
   const fits = new Map<string, MemoryFit>();
   for (const { answers, name } of members) {
     const others = hosts.filter(({ member }) => member !== name);
-    if (answers) fits.set(name, estimateFit(facts, name, others));
+    if (answers) fits.set(name, estimateFit(facts, findDestinations(facts, name, how), name, others));
   }
   return fits;
-});
+}
+
+export const memoryFits = oncePerView((facts) => estimateFits(facts, 'fails'));
+
+export const evacuationFits = oncePerView((facts) => estimateFits(facts, 'reboots'));
 
 export const memoryLosses = (facts: FactsView): readonly Loss[] =>
   [...memoryFits(facts).values()].filter((fit) => typeof fit !== 'string');
@@ -56,9 +61,14 @@ function boundsOf(facts: FactsView, { isUpperBound, member, totalBytes, usedByte
   return { least, most: roomWith(Math.min(usedBytes ?? totalBytes, sum(instances.map(({ bytes }) => bytes)))) };
 }
 
-function estimateFit(facts: FactsView, member: string, others: readonly (HostMemory & Bounds)[]): MemoryFit {
+function estimateFit(
+  facts: FactsView,
+  destinations: readonly Destination[],
+  member: string,
+  others: readonly (HostMemory & Bounds)[],
+): MemoryFit {
   const needs = memoryNeeds(facts);
-  const moving = findDestinations(facts, member).filter((destination) => !isPinnedToMember(destination));
+  const moving = destinations.filter((destination) => !isPinnedToMember(destination));
   const hasStrandedInstance = moving.some(({ members }) => members?.length === 0);
   const marginWith = (bound: keyof Bounds) =>
     smallestMargin(
