@@ -38,12 +38,12 @@ export function withEstablished(memory: Memory, observed: Observed, reportsUnexp
   return withDeclaredInstances({ ...observed, facts: judged }, past.stoppedSince);
 }
 
-function readPast(memory: Memory, { facts, hasSeen, nowMs }: Observed): Omit<Past, 'reportsUnexplained'> {
+function readPast(memory: Memory, { facts, hasSeen }: Observed): Omit<Past, 'reportsUnexplained'> {
   const stops = new StopMemory(memory);
   let entries: ReadonlyMap<string, Entry> | undefined;
   return {
     stoppedSince: (instance: InstanceFacts) => stops.stoppedSince(instance),
-    wasUnexplained: (instance: InstanceFacts) => stops.wasUnexplained(instance, nowMs),
+    wasUnexplained: (instance: InstanceFacts) => stops.wasUnexplained(instance),
     isSuspended: (instance: InstanceFacts) => stops.isSuspended(instance),
     isFirstLook: !hasSeen({ ...establishedStore, ...LISTED }),
     entryOf(instance: InstanceFacts) {

@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { disk } from '../../archive/disk.ts';
 import { cleanTexts } from '../../engine/clean-text.ts';
 import { describeError } from '../../engine/errors.ts';
+import { DAY_MS } from '../../engine/units.ts';
 import type { KnownThing } from '../../model/inventories/things.ts';
 import { invalidName } from '../store/invalid-files.ts';
 import { appendLines, parseLines, splitLines } from '../store/line-file.ts';
@@ -32,8 +33,22 @@ export interface State {
   readonly things: readonly KnownThing[];
 }
 
-/** Earlier releases stored names as the systems reported them. */
-export const stateFormat: FileFormat<State> = { name: 'state_file', schema: stateSchema.transform(cleanTexts) };
+/** 0.9.0 stored an unexplained stop without a value, and stopped warning after a day. Those stops stay excused. */
+function dropExpiredStops(state: State): State {
+  const expiredBeforeMs = Date.now() - DAY_MS;
+  const oldStops = new Set<string>();
+  for (const { kind, name, of } of state.things)
+    if (kind === 'idle_instance' && Number(of?.name) <= expiredBeforeMs) oldStops.add(name);
+  const isExpired = ({ kind, name, of }: KnownThing) =>
+    kind === 'unexplained_stop' && of?.name === '' && oldStops.has(name);
+  return { ...state, things: state.things.filter((thing) => !isExpired(thing)) };
+}
+
+export const stateFormat: FileFormat<State> = {
+  name: 'state_file',
+  // Earlier releases stored names as the systems reported them.
+  schema: stateSchema.transform(cleanTexts).transform(dropExpiredStops),
+};
 
 export const emptyState: State = { sources: {}, things: [] };
 

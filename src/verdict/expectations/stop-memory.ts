@@ -1,7 +1,6 @@
 import type { ShiftTime } from '../../engine/clock.ts';
 import type { FactsView } from '../../engine/insight.ts';
 import { type Memory, rememberNames } from '../../engine/memory.ts';
-import { DAY_MS } from '../../engine/units.ts';
 import {
   allInstances,
   instanceName,
@@ -18,7 +17,7 @@ const UNEXPLAINED = 'unexplained_stop';
 const LONG_STOP = 'long_stop';
 const SUSPENDED = 'suspended_instance';
 
-/** The value of an unexplained stop. 0.9.0 stored none, and stopped warning after a day. Those stops stay excused. */
+/** The value of an unexplained stop, without which it would be migrated when the state file is opened. */
 const LASTING = 'lasting';
 
 const startOf = ({ lastUsedAt = 0 }: InstanceFacts): number => Math.round(1000 * lastUsedAt);
@@ -35,14 +34,14 @@ export class StopMemory {
   readonly #memory: Memory;
   readonly #since: Map<string, number>;
   readonly #longStops: Map<string, number>;
-  readonly #unexplained: Map<string, string>;
+  readonly #unexplained: Set<string>;
   readonly #suspended: Set<string>;
 
   constructor(memory: Memory) {
     this.#memory = memory;
     this.#since = readTimes(memory, STOPPED);
     this.#longStops = readTimes(memory, LONG_STOP);
-    this.#unexplained = new Map(memory.get(UNEXPLAINED));
+    this.#unexplained = new Set(memory.get(UNEXPLAINED).keys());
     this.#suspended = new Set(memory.get(SUSPENDED).keys());
   }
 
@@ -52,9 +51,8 @@ export class StopMemory {
     return sinceMs !== undefined && sinceMs >= startOf(instance) ? sinceMs : undefined;
   }
 
-  wasUnexplained(instance: InstanceFacts, nowMs: number): boolean {
-    const value = this.#unexplained.get(instanceName(instance));
-    return value === LASTING || (value !== undefined && nowMs - (this.stoppedSince(instance) ?? nowMs) < DAY_MS);
+  wasUnexplained(instance: InstanceFacts): boolean {
+    return this.#unexplained.has(instanceName(instance));
   }
 
   isSuspended(instance: InstanceFacts): boolean {
@@ -83,7 +81,10 @@ export class StopMemory {
         for (const name of entries.keys()) if (!instancesByName(facts).has(name)) entries.delete(name);
     writeTimes(this.#memory, STOPPED, this.#since);
     writeTimes(this.#memory, LONG_STOP, this.#longStops);
-    this.#memory.set(UNEXPLAINED, this.#unexplained);
+    this.#memory.set(
+      UNEXPLAINED,
+      Array.from(this.#unexplained, (name) => [name, LASTING] as const),
+    );
     rememberNames(this.#memory, SUSPENDED, [...this.#suspended]);
   }
 
@@ -110,7 +111,7 @@ export class StopMemory {
     // The server's clock may be ahead.
     if (mayBeIntended(instance)) this.#since.set(name, ongoingSinceMs ?? Math.max(nowMs, startOf(instance)));
     else this.#since.delete(name);
-    if (instance.stopReason === 'unknown') this.#unexplained.set(name, LASTING);
+    if (instance.stopReason === 'unknown') this.#unexplained.add(name);
     else this.#unexplained.delete(name);
   }
 }
