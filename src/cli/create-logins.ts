@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { chmodSync, chownSync, existsSync, mkdirSync, statSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { compareSync, hashSync } from 'bcryptjs';
 import { isMap, parseDocument } from 'yaml';
@@ -15,6 +15,7 @@ import type { Config } from '../config/schema.ts';
 import { loadWebConfig } from '../http/web-config.ts';
 import { readText } from '../protocols/text-file.ts';
 import { chooseGroup } from './configure/written-files.ts';
+import { setOwner } from './owner.ts';
 import { print } from './print.ts';
 import { replaceFile } from './replace-file.ts';
 
@@ -25,16 +26,15 @@ export const BCRYPT_COST = 6;
 /** `serve` must be able to read the file, whatever the umask is, and also if root writes to the folder of a user. */
 function createPrivateFile(file: string, text: string, configFile: string): void {
   const folder = dirname(file);
-  const owner = process.getuid?.() === 0 && existsSync(configFile) ? statSync(configFile).uid : -1;
   const group = chooseGroup(dirname(configFile));
   if (!existsSync(folder)) {
     mkdirSync(folder, { mode: 0o750, recursive: true });
     const { mode } = statSync(folder);
     if ((mode & 0o750) !== 0o750) chmodSync(folder, mode | 0o750);
-    chownSync(folder, owner, group);
+    setOwner(folder, { model: configFile, group });
   }
   replaceFile(file, text, 0o640, group);
-  chownSync(file, owner, -1);
+  setOwner(file, { model: configFile, group });
 }
 
 /** Returns the saved password, or saves a new one. */

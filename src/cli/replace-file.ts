@@ -1,15 +1,6 @@
-import {
-  chmodSync,
-  chownSync,
-  existsSync,
-  readdirSync,
-  realpathSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { chmodSync, existsSync, readdirSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { setOwner } from './owner.ts';
 
 /** Deletes the temporary files of runs that were killed while they wrote this file. They can contain secrets. */
 export function removeDrafts(file: string): void {
@@ -19,7 +10,7 @@ export function removeDrafts(file: string): void {
 }
 
 /**
- * Replaces the file atomically. Keeps its owner, and follows symbolic links. Root gives a new file to the owner of the folder.
+ * Replaces the file atomically. Keeps its owner, and follows symbolic links.
  * @param mode by default, the old one
  */
 export function replaceFile(file: string, text: string | Buffer, mode?: number, group?: number): void {
@@ -30,9 +21,7 @@ export function replaceFile(file: string, text: string | Buffer, mode?: number, 
   removeDrafts(path);
   try {
     writeFileSync(temporaryFile, text, { flag: 'wx', flush: true, mode: newMode ?? 0o644 });
-    if (process.getuid?.() === 0)
-      chownSync(temporaryFile, (oldStats ?? statSync(dirname(path))).uid, oldStats?.gid ?? -1);
-    if (group !== undefined) chownSync(temporaryFile, -1, group);
+    setOwner(temporaryFile, { model: path, group });
     if (newMode !== undefined) chmodSync(temporaryFile, newMode);
     renameSync(temporaryFile, path);
   } catch (error) {

@@ -1,8 +1,9 @@
-import { existsSync, lchownSync, mkdirSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
 import { parse } from 'yaml';
 import type { Config } from '../../config/schema.ts';
 import { SERVICE_FOLDER, SERVICE_STATE_FOLDER, STATE_FOLDER } from '../../config/state-location.ts';
+import { setOwner } from '../owner.ts';
 import { listMounts } from './mounts.ts';
 import { MALLOC_SETTING, NODE_FLAGS } from './node-flags.ts';
 import { packageFolder, readShipped, toYamlFile } from './shipped.ts';
@@ -75,8 +76,7 @@ export function createStateFolder(file: string): void {
   const folder = join(dirname(file), STATE_FOLDER);
   if (!runsRackwatch(file) || listMounts(file).stateFolder !== undefined || existsSync(folder)) return;
   mkdirSync(folder, { mode: 0o700 });
-  const { gid, uid } = statSync(file);
-  if (process.getuid?.() === 0) lchownSync(folder, uid, gid);
+  setOwner(folder, { model: file });
 }
 
 function rackwatchService({ config, file, site }: ComposeInput): object {

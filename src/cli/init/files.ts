@@ -1,4 +1,4 @@
-import { accessSync, constants, existsSync, lchownSync, mkdirSync, readFileSync, renameSync, statSync } from 'node:fs';
+import { accessSync, constants, existsSync, mkdirSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { tryReadText } from '../../config/configured-file.ts';
 import { readYaml, validate } from '../../config/problems.ts';
@@ -7,6 +7,7 @@ import { expandShortForms } from '../../config/short-forms.ts';
 import { insights } from '../../insights/index.ts';
 import { readText } from '../../protocols/text-file.ts';
 import { sources } from '../../sources/index.ts';
+import { setOwner } from '../owner.ts';
 import { replaceFile } from '../replace-file.ts';
 import { copiesIn, type OvnKeys, ovnKeyNames, ovnKeyParts } from './ovn-keys.ts';
 import type { Discovery } from './render.ts';
@@ -83,7 +84,7 @@ function copyInto(folder: string, file: string, name: string): string {
 
 export function createSecretsFolder(folder: string): void {
   const created = mkdirSync(join(folder, 'secrets'), { mode: 0o750, recursive: true });
-  if (created && process.getuid?.() === 0) lchownSync(created, statSync(folder).uid, -1);
+  if (created) setOwner(created);
 }
 
 /** Saves a secret under a name that no other secret has. @returns its path relative to the folder */

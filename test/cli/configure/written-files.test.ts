@@ -27,7 +27,7 @@ function createDestination() {
 /** As after `kill -9`, nothing changes after this number of steps, not even in a `finally`. @returns whether `run` was cut */
 function killAfter(steps: number, run: () => void): boolean {
   let remaining = steps;
-  const names = ['writeFileSync', 'renameSync', 'rmSync', 'chmodSync', 'chownSync', 'mkdirSync'] as const;
+  const names = ['writeFileSync', 'renameSync', 'rmSync', 'chmodSync', 'lchownSync', 'mkdirSync'] as const;
   const spies = names.map((name) => {
     const original = fs[name];
     return vi.spyOn(fs, name).mockImplementation((...args: unknown[]) => {
