@@ -10,6 +10,7 @@ import { examine } from './doctor/examination.ts';
 import { showProgress } from './doctor/progress.ts';
 import { isOk } from './doctor/report.ts';
 import { askService } from './doctor/service.ts';
+import { findStateProblems } from './doctor/state-folder.ts';
 import { renderReport } from './doctor/text.ts';
 import { hasPendingKeys } from './init/pending-key.ts';
 import { shouldUseColour } from './layout.ts';
@@ -29,7 +30,8 @@ export async function doctor({
   source: sourceNames = [],
 }: CliOptions): Promise<number> {
   const { config, problems: ofConfig, warnings } = checkAsService(file);
-  const problems = [...ofConfig, ...describeUnfinishedInit(file)];
+  const ofState = findStateProblems(config.expectations.state_file, ofConfig);
+  const problems = [...ofConfig, ...ofState, ...describeUnfinishedInit(file)];
   const app = openApp(file, {
     config: pickSourcesAndStateFile(config, sourceNames, file),
     log: createLogger('silent'),

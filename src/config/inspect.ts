@@ -158,7 +158,7 @@ function inspectKeyring(
 const DEFAULT_CEPH_USER = 'client.rackwatch';
 
 /** The state file may be missing, but its folder must be writable. The returned `text` is only a placeholder. */
-function checkStateFolder(file: string): FileText {
+export function checkStateFolder(file: string): FileText {
   try {
     // With the slash, a file in place of the folder is reported as such.
     accessSync(`${dirname(file)}/`, constants.W_OK | constants.X_OK);
