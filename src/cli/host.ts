@@ -1,8 +1,8 @@
 import { execFile, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, realpathSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-import { SERVICE_FOLDER } from '../config/state-location.ts';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { realPathOf, SERVICE_FOLDER } from '../config/state-location.ts';
 import { fetchUrl } from '../protocols/http/fetch.ts';
 import { DEFAULT_CONFIG } from './default-config.ts';
 import { textStream } from './print.ts';
@@ -23,8 +23,6 @@ export interface Host {
   /** Calls a synchronous function with the file rights of this user. Needs root. */
   asUser<T>(name: string, work: () => T): T;
 }
-
-const realPathOf = (file: string): string => (existsSync(file) ? realpathSync(file) : resolve(file));
 
 export const isServiceConfig = (file: string, host: Host): boolean =>
   realPathOf(file) === realPathOf(host.serviceConfig);
