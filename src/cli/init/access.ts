@@ -55,7 +55,7 @@ export async function chooseAccess(options: CliOptions, context: AccessContext, 
   const token = prompt.isInteractive && !hasOptions ? await askForToken(prompt) : '';
   if (token !== '') return useToken(token);
   const answer = options.endpoint ?? (await prompt.ask('LXD or Incus endpoint', proposeEndpoint(), '--endpoint'));
-  if (isTokenHeading(answer)) return useToken(await readToken(prompt));
+  if (tokenHeading.test(answer)) return useToken(await readToken(prompt));
   return containsToken(answer) ? useToken(answer) : accessByCertificate(parseEndpoint(answer), options, prompt);
 }
 
@@ -94,12 +94,10 @@ async function askForToken(prompt: Prompt): Promise<string> {
 }
 
 /** The line that `lxc` and `incus` print before the token. */
-const isTokenHeading = (line: string): boolean => /\btoken:$/.test(line);
+const tokenHeading = /\btoken:$/;
 
-export async function readToken(prompt: Prompt, question = 'Token'): Promise<string> {
-  const line = await prompt.askSecret(question);
-  return isTokenHeading(line) ? readToken(prompt) : line;
-}
+export const readToken = (prompt: Prompt, question = 'Token'): Promise<string> =>
+  prompt.askSecret(question, tokenHeading);
 
 export async function accessByToken(
   text: string,

@@ -11,8 +11,11 @@ export interface Prompt {
    * @param option command-line option to suggest if the input has ended; without it, the default applies then
    */
   ask(question: string, defaultAnswer: string, option?: string): Promise<string>;
-  /** Does not show the answer. Empty if the input has ended. */
-  askSecret(question: string): Promise<string>;
+  /**
+   * Does not show the answer. Empty if the input has ended.
+   * @param heading matches a line that may come before the answer
+   */
+  askSecret(question: string, heading?: RegExp): Promise<string>;
   /**
    * A question whose default is no, and without whose answer the command can't go on.
    * @param option the command-line option with which a script answers
@@ -53,13 +56,15 @@ function openLines(input: Input, output: NodeJS.WritableStream) {
     // A real signal would reach its listener only after the next typed line.
     if (!process.emit('SIGINT', 'SIGINT')) process.kill(process.pid, 'SIGINT');
   });
-  const read = async (question: string, isSecret = false): Promise<string | undefined> => {
+  const read = async (question: string, isSecret = false, heading?: RegExp): Promise<string | undefined> => {
     isEchoOn = !isSecret;
     readline.setPrompt(question);
     // A pipe can end before its answers are used. `prompt` then throws.
     if (isClosed || isSecret) output.write(question);
     else readline.prompt();
-    const { done, value } = await answers.next();
+    let line = await answers.next();
+    while (!line.done && heading?.test(line.value.trim())) line = await answers.next();
+    const { done, value } = line;
     isEchoOn = false;
     if (done || isSecret || !terminal) output.write('\n');
     return done ? undefined : value.trim();
@@ -87,7 +92,7 @@ export function askUser(input: Input, output: NodeJS.WritableStream): Prompt {
           : readRequired(text, `use ${option}, or use --yes to accept the defaults`))) || defaultAnswer
       );
     },
-    askSecret: async (question) => (await read(`${question} (not shown): `, true)) ?? '',
+    askSecret: async (question, heading) => (await read(`${question} (not shown): `, true, heading)) ?? '',
     confirm: async (question, option) => isYes(await readRequired(`${question} [y/N]: `, `answer y, or use ${option}`)),
     offer: async (question) => isYes(await read(`${question} [y/N]: `)),
     async recommend(question) {
@@ -109,9 +114,9 @@ export function acceptDefaults(input: Input, output: NodeJS.WritableStream): Pro
     isInteractive: false,
     acceptsDefaults: true,
     ask: async (_question, defaultAnswer) => defaultAnswer,
-    askSecret(question) {
+    askSecret(question, heading) {
       user ??= askUser(input, output);
-      return user.askSecret(question);
+      return user.askSecret(question, heading);
     },
     confirm: decline,
     offer: decline,

@@ -2,10 +2,13 @@ import { once } from 'node:events';
 import { readdirSync } from 'node:fs';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
+import { PassThrough, Readable } from 'node:stream';
 import { json } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
+import { readToken } from '../../../src/cli/init/access.ts';
 import { enrol } from '../../../src/cli/init/enrol.ts';
 import { connectTo } from '../../../src/cli/init/lxd-access.ts';
+import { acceptDefaults, askUser } from '../../../src/cli/init/prompt.ts';
 import { describeRights } from '../../../src/cli/init/rights.ts';
 import { parseToken } from '../../../src/cli/init/token.ts';
 import { readRights } from '../../../src/protocols/lxd/rights.ts';
@@ -28,6 +31,13 @@ test('reads a token after the heading that lxc prints', () => {
     expiresAtMs: undefined,
     isForIdentity: false,
   });
+});
+
+test.each([askUser, acceptDefaults])('asks once for a token that is piped with its heading: case %#', async (open) => {
+  const output = new PassThrough({ encoding: 'utf8' });
+  const prompt = open(Readable.from([`Client rackwatch certificate add token:\n${token}\n`]), output);
+  onTestFinished(prompt.close);
+  expect([await readToken(prompt), output.read()]).toEqual([token, 'Token (not shown): \n']);
 });
 
 test.each([
