@@ -2,7 +2,7 @@ import { Argument, CommanderError, InvalidArgumentError, Option, Command as Pars
 import { version } from '../version.ts';
 import { type CommandName, commandGroups, commands } from './commands.ts';
 import { formatOption, programDescription, toSentence } from './help.ts';
-import { type CliOptions, type OptionName, optionOf } from './options.ts';
+import { type CliOptions, type OptionName, optionOf, options } from './options.ts';
 
 export interface CommandCall {
   readonly name: Exclude<CommandName, 'help'>;
@@ -30,12 +30,21 @@ export function parseCommandLine(args: readonly string[]): CommandCall | number 
     }
   }
   try {
+    rejectLeadingOption(program, args);
     program.parse(args, { from: 'user' });
     return result;
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     return error.exitCode === 0 ? 0 : USAGE_ERROR;
   }
+}
+
+/** Commander would call the option unknown. */
+function rejectLeadingOption(program: Parser, [first = '']: readonly string[]): void {
+  const [flag] = first.split('=');
+  const name = (Object.keys(options) as OptionName[]).find((option) => flag === `--${option}`);
+  if (name && name !== 'help')
+    program.error(`error: put options after the command: rackwatch COMMAND ${formatOption(name)}`);
 }
 
 /** Commands inherit these settings. */
@@ -55,7 +64,7 @@ const createProgram = (): Parser =>
     })
     .configureHelp({
       subcommandTerm: (parser) => parser.name(),
-      visibleOptions: ({ options, parent }) => (parent ? [...options] : []),
+      visibleOptions: (parser) => (parser.parent ? [...parser.options] : []),
       visibleArguments: () => [],
     });
 
