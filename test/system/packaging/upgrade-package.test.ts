@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { crash, start } from '../../alerts/messages/play.ts';
 import { listFiles } from '../../cli/configure/folder.ts';
 import { editFile } from '../../cli/configure/installation.ts';
-import { adapt, listBlocks } from '../../docs/recipes.ts';
-import { LATEST_RELEASE } from '../../released/releases.ts';
+import { adapt, block, listBlocks } from '../../docs/recipes.ts';
+import { LATEST_RELEASE, LATEST_VERSION } from '../../released/releases.ts';
 import { eventually } from '../../support/eventually.ts';
 import { describeLab } from '../../support/labs/lab.ts';
 import { importDashboards, listFilledGraphs } from './imported-dashboards.ts';
@@ -18,6 +18,7 @@ import { readArchive, readHistory } from './stored-state.ts';
 
 const changelog = readFileSync(new URL('../../../CHANGELOG.md', import.meta.url), 'utf8');
 const [BACKUP = '', INSTALL = '', CONFIGURE = ''] = listBlocks(changelog, 'sh').map((text) => text.trim());
+const GO_BACK = block('sh', /^sudo apt install --allow-downgrades /m);
 
 const ALERTMANAGER_FILE = '/etc/prometheus/alertmanager.yml';
 const PROMETHEUS_FILE = '/etc/prometheus/prometheus.yml';
@@ -93,16 +94,22 @@ async function expectOutageSent(site: Site): Promise<void> {
   });
 }
 
+type Stored = Awaited<ReturnType<typeof readStored>>;
+
 /** Expects all that was stored before the step. */
 async function step(site: Site, act: () => Promise<unknown>): Promise<void> {
   const before = await readStored(site);
   await act();
+  await expectStored(site, before);
+}
+
+async function expectStored(site: Site, before: Stored): Promise<void> {
   const now = await eventually(() => readStored(site), POLL_MS);
   expect(now.faults).toEqual(before.faults);
   expect(now.archive).toEqual(expect.arrayContaining([...before.archive]));
   for (const { check, fromMs, thing, toMs } of before.history)
     if (toMs) expect(now.history).toContainEqual(expect.objectContaining({ check, thing, fromMs, toMs }));
-  expect(listFiles(site.hostPath(STATE_FOLDER)).join()).not.toContain('.invalid-');
+  expect(listFiles(site.hostPath(STATE_FOLDER)).join()).not.toMatch(/\.(invalid|unreadable)-/);
   expect(readFileSync(site.hostPath(ALERTMANAGER_FILE), 'utf8')).toContain('repeat_interval: 2s');
 }
 
@@ -211,10 +218,36 @@ async function expectNothingLost(site: Site, mutes: Awaited<ReturnType<typeof re
   expect(await site.inside('journalctl -u rackwatch')).not.toMatch(/cannot read the|cannot be read|skipping records/);
 }
 
+async function askPrometheus<Data>(path: string): Promise<Data> {
+  const response = await fetch(`http://127.0.0.1:9090/api/v1/${path}`);
+  return ((await response.json()) as { data: Data }).data;
+}
+
+async function listLoadedRules(): Promise<readonly string[]> {
+  const { groups } = await askPrometheus<{ groups: { file: string; rules: { query: string }[] }[] }>('rules');
+  return groups.flatMap(({ file, rules }) => rules.map(({ query }) => `${file}: ${query}`));
+}
+
+/** Prometheus keeps targets and alerts in memory, so none of these are from before its restart. */
+async function expectOldReleaseMonitors(site: Site, rules: readonly string[]): Promise<void> {
+  expect(/^rackwatch_build_info.*\bversion="(.+?)"/m.exec(await site.get('/metrics'))?.[1]).toBe(LATEST_VERSION);
+  await eventually(async () => {
+    expect(await askWithoutLogin()).toEqual([200, 200]);
+    expect(await listLoadedRules()).toEqual(rules);
+    const { activeTargets } = await askPrometheus<{ activeTargets: object[] }>('targets');
+    for (const scrapePool of ['rackwatch', 'alertmanager'])
+      expect(activeTargets).toContainEqual(expect.objectContaining({ scrapePool, health: 'up' }));
+    const { alerts } = await askPrometheus<{ alerts: { labels: object }[] }>('alerts');
+    expect(alerts.map(({ labels }) => labels)).toContainEqual(expect.objectContaining({ member: DEAD_MEMBER }));
+  }, POLL_MS);
+}
+
 const buildBoth = () => Promise.all([buildReleasedPackage(LATEST_RELEASE), buildPackages()]);
 
 describeLab(['monitoring host', 'debian package'], () => {
-  test('the full Debian setup upgrades with nothing lost, and is never silent', { timeout: 1_800_000 }, async () => {
+  test('the full Debian setup upgrades with nothing lost, is never silent, and can go back', {
+    timeout: 1_800_000,
+  }, async () => {
     const [old, { deb }] = await buildBoth();
     const site = await installSite(['ntfy', 'webhook'], old, deb);
     await site.inside('rackwatch configure --for debian');
@@ -227,6 +260,9 @@ describeLab(['monitoring host', 'debian package'], () => {
       expect(graphs).toContainEqual(expect.stringMatching(/^rackwatch-instance: CPU/));
       return graphs;
     }, POLL_MS);
+    const backedUp = await readStored(site);
+    const oldRules = await listLoadedRules();
+    expect(oldRules.join()).toContain('/etc/prometheus/rules/lxd.yml');
 
     const upgradedAtMs = await installNewRelease(site, deb, '/etc/prometheus/rules');
     expect(await site.inside('find /usr/share/rackwatch/dist -type l -o -name previous-chunks')).toBe('');
@@ -258,6 +294,11 @@ describeLab(['monitoring host', 'debian package'], () => {
       const graphs = await listFilledGraphs(dashboards, `rackwatch-metrics:${password}`);
       expect(oldGraphs.filter((graph) => !graphs.includes(graph))).toEqual([]);
     }, POLL_MS);
+    await expectNothingLost(site, mutes);
+
+    await site.inside(GO_BACK);
+    await expectStored(site, backedUp);
+    await expectOldReleaseMonitors(site, oldRules);
     await expectNothingLost(site, mutes);
   });
 
