@@ -38,10 +38,18 @@ describe.each(Object.entries(measuredCases))('%s', (alert, { relaxed, samples, s
     test('has a threshold', () => expect(listFiring(alert, history, { [alert]: relaxed })).toEqual([]));
 });
 
-test('a rate that is read less often than its window stays one alert', () => {
-  const { samples, source } = measuredCases['UnboundServfail'] as (typeof measuredCases)[string];
-  const read = (minute: number) => samples(1, 60 * minute);
-  const firing = listFiring('UnboundServfail', { source, read, readMinutes: 15 });
+test.each([
+  ['UnboundServfail', 'unbound', {}],
+  ['NatPortsExhausted', 'node', {}],
+  // IncusOS relays the values of node_exporter.
+  ['NatPortsExhausted', 'incus', { packagesNeedReboot: false }],
+])('%s stays one alert if %s is read less often than its window', (alert, source, facts) => {
+  const { samples } = measuredCases[alert] as (typeof measuredCases)[string];
+  const read = (minute: number) => {
+    const values = samples(1, 60 * minute);
+    return { ...values, facts: { ...values?.facts, ...facts } };
+  };
+  const firing = listFiring(alert, { source, read, readMinutes: 15 });
   expect(firing.map(({ minute }) => minute)).toEqual(expect.arrayContaining([30, 44, 59, 74]));
   expect(firing.filter(({ isRepaired }) => isRepaired)).toEqual([]);
 });

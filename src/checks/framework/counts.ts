@@ -1,4 +1,4 @@
-import type { FactsOf, FactsView } from '../../engine/insight.ts';
+import type { FactsView } from '../../engine/insight.ts';
 import type { Loss } from '../../model/redundancy/survival/loss.ts';
 import { timing } from '../../model/timing.ts';
 import type { ProcessHealth } from '../../model/watching/process-health.ts';
@@ -7,8 +7,11 @@ import { type Reading, withReading } from './readings.ts';
 
 /* Tracks how values change between reads. A check declares a `counter`, and finds its result in `counts`. */
 
-/** @param keys identify the thing. The array may be reused */
-type Visit = (keys: readonly string[], value: number | string | undefined) => void;
+/**
+ * @param keys identify the thing. The array may be reused
+ * @param ageSeconds for `readings`: the time since the value was read. One that was not read again is no new reading
+ */
+type Visit = (keys: readonly string[], value: number | string | undefined, ageSeconds?: number) => void;
 
 export interface CounterInput {
   readonly facts: FactsView;
@@ -29,8 +32,6 @@ export interface Counter {
   readonly endsAtLastStep?: true;
   /** How many `readings` the window has. */
   readonly readingCount?: number;
-  /** The source of the `readings`. Values that it has not read again are no new reading. */
-  readonly source?: FactsOf<object>;
   /** All its counts are stored, because the window is too long to begin again after a restart. */
   readonly isStored?: true;
   /** rackwatch counts these events itself, so the value lacks those during its absence. */
@@ -80,8 +81,7 @@ function advance(previous: ReadonlyMap<string, Count>, counter: Counter, present
   const { findings, nowMs } = present;
   const fromMs = nowMs - 60_000 * counter.windowMinutes;
   const next = new Map<string, Count>();
-  const readAtMs = nowMs - ageMsOf(counter, present.facts);
-  counter.read(present, (keys, value) => {
+  counter.read(present, (keys, value, ageSeconds = 0) => {
     if (value === undefined) return;
     const id = idOfCount(keys);
     const known = previous.get(id);
@@ -90,7 +90,7 @@ function advance(previous: ReadonlyMap<string, Count>, counter: Counter, present
     if (counter.counts !== 'readings') return void next.set(id, count);
     const readings = last?.readings ?? [];
     const latest = readings.at(-1);
-    const isSameRead = latest?.value === value && readAtMs < latest.atMs + timing.finding.nextRead;
+    const isSameRead = latest?.value === value && nowMs - 1000 * ageSeconds < latest.atMs + timing.finding.nextRead;
     const current = { atMs: nowMs, value: Number(value) };
     next.set(id, { ...count, readings: isSameRead ? readings : withReading(readings, current, counter) });
   });
@@ -104,12 +104,6 @@ function advance(previous: ReadonlyMap<string, Count>, counter: Counter, present
     next.set(id, { ...count, steps });
   }
   return next;
-}
-
-/** The time since the last read of any target of its source. */
-function ageMsOf({ source }: Counter, facts: FactsView): number {
-  const ages = source ? facts.of(source).map(({ ageSeconds }) => ageSeconds) : [];
-  return ages.length > 0 ? 1000 * Math.min(...ages) : 0;
 }
 
 function withValue(last: Count, value: Count['value'], { counts }: Counter, nowMs: number): Count {

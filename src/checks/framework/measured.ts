@@ -39,12 +39,14 @@ export function measuredCheck<const L extends string>(measure: Measure<L>): Chec
   const families = metrics.flatMap((metric) => metricsOf({ metrics: [metric] }).map((family) => ({ family, metric })));
   const counter: Counter = {
     ...options,
-    source,
     counts: windowMinutes ? 'readings' : 'value',
     windowMinutes: windowMinutes ?? VALUE_WINDOW_MINUTES,
-    read({ samples }, visit) {
+    read({ facts, samples }, visit) {
+      // A sample does not name its target, so the last read of any target counts.
+      const ages = facts.of(source).map(({ ageSeconds }) => ageSeconds);
+      const age = ages.length > 0 ? Math.min(...ages) : 0;
       for (const { family, metric } of families)
-        samples(family, names, (keys, value) => isNeeded?.(keys) !== false && visit([...keys, metric], value));
+        samples(family, names, (keys, value) => isNeeded?.(keys) !== false && visit([...keys, metric], value, age));
     },
   };
   // A count keeps its `keys` from one read to the next.

@@ -166,7 +166,8 @@ const natDrops: Counter = {
   counts: 'readings',
   windowMinutes: 5,
   read({ facts }, visit) {
-    for (const node of answeringNodes(facts)) visit([node.target], node.facts.hostConnections?.failedInserts);
+    for (const node of answeringNodes(facts))
+      visit([node.target], node.facts.hostConnections?.failedInserts, node.ageSeconds);
   },
 };
 
