@@ -1,4 +1,4 @@
-import { countClusters, databaseQuorum, knownDatabases, type ListedDatabase } from '../model/network/ovn-voters.ts';
+import { databaseQuorum, findSplit, knownDatabases, type ListedDatabase } from '../model/network/ovn-voters.ts';
 import { thingId } from '../model/things.ts';
 import type { Cluster } from './reboot.ts';
 import { note, type Outcome, unknown } from './result.ts';
@@ -17,8 +17,10 @@ function judgeMembers(database: ListedDatabase): readonly Outcome[] {
     const remedy = `make sure that rackwatch reaches the servers, and not only relays, in sources.ovn.${db}`;
     return servers.length > 0 ? [unknown({ ...common, text: `no ${db} database server answers`, remedy })] : [];
   }
-  if (countClusters(servers) > 1) {
-    const text = `the servers of the ${db} database belong to different clusters, so its majority cannot be counted`;
+  const split = findSplit(database);
+  if (split) {
+    const problem = split.clusterCount > 1 ? 'belong to different clusters' : 'have two leaders';
+    const text = `the servers of the ${db} database ${problem}, so its majority is not certain`;
     return [unknown({ ...common, check: 'OvnDatabaseSplit', text, remedy: 'let all of them join one cluster' })];
   }
   if (members || !servers.some(({ model }) => model === 'clustered')) return [];

@@ -148,9 +148,17 @@ describe('OVN', () => {
     ]);
   });
 
-  test('servers that belong to different clusters form no majority', () => {
-    const split = names.map((name) => ({ ...server(`${name}:6642`), clusterId: name === 'c' ? 'other' : 'first' }));
-    expect(texts(southbound(...split))).toEqual(['unknown', expect.stringContaining('belong to different clusters')]);
+  test.each([
+    ['a', ['unknown']],
+    ['c', ['no', 'the southbound database would have 1 of 3 servers, and needs 2']],
+  ])('a server of another cluster, on %s, is no part of the majority', (stray, expected) => {
+    const split = names.map((name) => ({ ...server(`${name}:6642`), clusterId: name === stray ? 'other' : 'first' }));
+    expect(texts(southbound(...split))).toEqual([...expected, expect.stringContaining('belong to different clusters')]);
+  });
+
+  test('two leaders with one cluster id prove no majority', () => {
+    const split = names.map((name) => ({ ...server(`${name}:6642`), clusterId: 'first', leader: name !== 'a' }));
+    expect(texts(southbound(...split))).toEqual(['unknown', expect.stringContaining('have two leaders')]);
   });
 
   test('a source that returns no gateways has not read OVN', () => {

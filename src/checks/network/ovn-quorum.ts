@@ -1,11 +1,12 @@
 import { currentList } from '../../model/known-list.ts';
-import { countClusters } from '../../model/network/ovn-voters.ts';
+import { findSplit } from '../../model/network/ovn-voters.ts';
+import { createMemberLookup } from '../../model/redundancy/survival/server-members.ts';
 import { thingOf } from '../../model/things.ts';
-import { ovnFacts } from '../../sources/ovn/facts.ts';
-import { forEachTarget } from '../framework/check.ts';
+import { type DatabaseFacts, ovnFacts } from '../../sources/ovn/facts.ts';
+import { type CheckInput, forEachTarget } from '../framework/check.ts';
 import { bothFrom, ifTwoSidesRepeat } from '../framework/conflicts.ts';
 import { defineFault, type FaultDefinition, type SelectFindings } from '../framework/definition.ts';
-import { enumerate, type Labels } from '../framework/finding.ts';
+import { enumerate, type Fault, type Labels } from '../framework/finding.ts';
 import { belowMinimum } from '../redundancy/missing-units.ts';
 import { listServersWithoutQuorum, silentServers } from './ovn-databases.ts';
 
@@ -55,6 +56,22 @@ const ovnDatabaseNoLeader = defineFault({
   },
 });
 
+function judgeSplit(database: DatabaseFacts, { facts, servers = {} }: CheckInput): Fault | undefined {
+  const split = findSplit(database);
+  if (!split) return undefined;
+  const { db } = database;
+  const { clusterCount, leaders } = split;
+  const value = Math.max(clusterCount, leaders.length);
+  const fault = { thing: thingOf('database', db), name: `${db} database`, labels: { db }, value };
+  if (leaders.length < 2)
+    return { ...fault, state: 'degraded', text: `the servers of the ${db} database belong to different clusters` };
+  const memberOf = createMemberLookup(facts, servers);
+  const members = leaders.map((server) => memberOf(server) ?? server);
+  // Only their addresses distinguish two leaders on one member.
+  const names = new Set(members).size === members.length ? members : leaders;
+  return { ...fault, state: 'broken', text: `the ${db} database has two leaders: ${enumerate(names)}` };
+}
+
 const ovnDatabaseSplit = defineFault({
   name: 'OvnDatabaseSplit',
   action: 'Join the database servers into one cluster',
@@ -63,30 +80,8 @@ const ovnDatabaseSplit = defineFault({
   delays: [ifTwoSidesRepeat(() => bothFrom(ovnFacts, 'ovn'))],
   check: {
     part: 'network',
-    find: forEachTarget(ovnFacts, ({ databases = [] }) =>
-      databases.flatMap(({ db, servers }) => {
-        // A standalone server is always its own leader. A server on which RAFT has failed keeps reporting its last role.
-        const leaders = servers.filter(
-          ({ connected, leader, model, up }) => up && leader && connected && model !== 'standalone',
-        );
-        const clusters = countClusters(servers);
-        if (leaders.length < 2 && clusters < 2) return [];
-        const text =
-          leaders.length < 2
-            ? `the servers of the ${db} database belong to different clusters`
-            : `the ${db} database has two leaders: ${enumerate(leaders.map(({ server }) => server))}`;
-        const state = leaders.length < 2 ? 'degraded' : 'broken';
-        return [
-          {
-            state,
-            thing: thingOf('database', db),
-            name: `${db} database`,
-            labels: { db },
-            value: Math.max(clusters, leaders.length),
-            text,
-          },
-        ];
-      }),
+    find: forEachTarget(ovnFacts, ({ databases = [] }, input) =>
+      databases.flatMap((database) => judgeSplit(database, input) ?? []),
     ),
   },
   alert: {

@@ -43,7 +43,7 @@ export function databaseQuorum(database: ListedDatabase): Quorum | undefined {
   const voters = servers.filter(({ model }) => model !== 'relay');
   if (!voters.some(({ up }) => up)) return undefined;
   const isListed = (id: string | undefined) => members?.some((member) => member.id === id) ?? true;
-  const connected = voters.filter((server) => server.up && server.connected && isListed(server.id));
+  const connected = largestCluster(voters.filter((server) => server.up && server.connected && isListed(server.id)));
   const others = connected.length === 0 ? [] : unconfiguredMembers(database).filter(({ isInContact }) => isInContact);
   const working = [...connected.map(({ server }) => server), ...others.map(({ address }) => address)];
   const expected = (members ?? voters).length;
@@ -51,6 +51,29 @@ export function databaseQuorum(database: ListedDatabase): Quorum | undefined {
   return { working, expected, majority };
 }
 
-/** More than one means that the database is split. */
-export const countClusters = (servers: ListedDatabase['servers']): number =>
-  new Set(servers.flatMap(({ clusterId }) => clusterId ?? [])).size;
+type Servers = DatabaseFacts['servers'];
+
+const countClusters = (servers: Servers): number => new Set(servers.flatMap(({ clusterId }) => clusterId ?? [])).size;
+
+/** Servers of different clusters form no common majority. */
+function largestCluster(servers: Servers): Servers {
+  if (countClusters(servers) < 2) return servers;
+  const clusters = [...Map.groupBy(servers, ({ clusterId }) => clusterId).values()];
+  return clusters.reduce((largest, cluster) => (cluster.length > largest.length ? cluster : largest));
+}
+
+interface Split {
+  readonly clusterCount: number;
+  /** The addresses of the servers that say that they are the leader. */
+  readonly leaders: readonly string[];
+}
+
+/** Undefined unless the servers belong to different clusters, or several of them lead. */
+export function findSplit({ servers }: DatabaseFacts): Split | undefined {
+  // A standalone server is always its own leader. A server on which RAFT has failed keeps reporting its last role.
+  const leaders = servers
+    .filter(({ connected, leader, model, up }) => up && leader && connected && model !== 'standalone')
+    .map(({ server }) => server);
+  const clusterCount = countClusters(servers);
+  return leaders.length > 1 || clusterCount > 1 ? { clusterCount, leaders } : undefined;
+}

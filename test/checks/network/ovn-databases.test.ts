@@ -82,8 +82,24 @@ test.each([1, 2, 3])('members that are not configured count, if server %i is in 
   expect(ask(other).conditions[0]?.text).toBe('the southbound database keeps 2 of 3 servers, and needs 2');
 });
 
-test('a server with a cluster of its own has no vote', async () => {
-  expect(countsOf((await observe('raft-split', 2)).facts)).toEqual([[2, 3, 2]]);
+test.each([2, undefined])('a server with a cluster of its own has no vote (control socket: %s)', async (socket) => {
+  const { facts, findings } = await observe('raft-split', socket);
+  expect(countsOf(facts)).toEqual([[2, 3, 2]]);
+  expect(findings.filter(({ check }) => check !== 'OvnDatabaseMemberDead').map(({ text }) => text)).toEqual([
+    expect.stringMatching(/^the southbound database has two leaders: m[12] and m3$/),
+  ]);
+});
+
+test('two leaders on one member keep their addresses', () => {
+  const leaders = ['127.0.41.1:6642', '127.0.41.1:16642'];
+  const running = leaders.map((server) => ({ server, up: true, connected: true, leader: true, model: 'clustered' }));
+  const findings = findingsOf(
+    { ovn: [{ facts: { databases: [{ db: 'southbound', servers: running }] } }] },
+    { servers },
+  );
+  expect(findings.map(({ text }) => text)).toEqual([
+    `the southbound database has two leaders: ${leaders.join(' and ')}`,
+  ]);
 });
 
 test('without a control socket, the configured servers count, and the members are not verified', async () => {

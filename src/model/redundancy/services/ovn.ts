@@ -1,7 +1,7 @@
 import type { NorthdFacts } from '../../../sources/ovn/facts.ts';
 import { ovnFacts } from '../../../sources/ovn/facts.ts';
 import type { ListedDatabase } from '../../network/ovn-voters.ts';
-import { databaseQuorum, knownDatabases, unconfiguredMembers } from '../../network/ovn-voters.ts';
+import { databaseQuorum, findSplit, knownDatabases, unconfiguredMembers } from '../../network/ovn-voters.ts';
 import { thingOf } from '../../things.ts';
 import type { Locate } from '../survival/hosts.ts';
 import type { RebootCondition, Service, ServiceKind, Survey } from './service.ts';
@@ -32,6 +32,8 @@ function toDatabase(database: ListedDatabase, locate: Locate): Service | undefin
   const voters = servers.filter(({ model }) => model !== 'relay').map(({ server }) => server);
   const dead = unconfiguredMembers(database).filter(({ isInContact }) => !isInContact);
   const deadNames = dead.map(({ address, id }) => `${id} at ${address}`).join(' and ');
+  const needs = dead.map(({ id }) => thingOf(db, id));
+  if (findSplit(database)) needs.push(thingOf('database', db));
   return {
     of: databases[db],
     subject: { title: `the ${db} database`, thing: thingOf('database', db) },
@@ -45,7 +47,7 @@ function toDatabase(database: ListedDatabase, locate: Locate): Service | undefin
     expected,
     minimum: majority,
     isServing: working.length > 0,
-    needs: dead.map(({ id }) => thingOf(db, id)),
+    needs,
     ...(dead.length > 0 && { remedy: `start the dead server ${deadNames}, or remove it with cluster/kick` }),
   };
 }
