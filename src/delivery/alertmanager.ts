@@ -4,7 +4,13 @@ import { type Config, clusterLabelOf } from '../config/schema.ts';
 import { codeOf, describeError, type ErrorCode } from '../engine/errors.ts';
 import { type Memory, remember } from '../engine/memory.ts';
 import type { Delivery } from '../model/watching/delivery.ts';
-import { type FiringAlert, JsonApi, readAlerts, readFiringAlerts } from '../protocols/prometheus/api.ts';
+import {
+  countClusterMembers,
+  type FiringAlert,
+  JsonApi,
+  readAlerts,
+  readFiringAlerts,
+} from '../protocols/prometheus/api.ts';
 
 const TIMEOUT_MS = 10_000;
 
@@ -13,7 +19,7 @@ export const ALERTMANAGER = 'alertmanager';
 /** With other errors, such as a login page or an unknown certificate, Prometheus may well reach Alertmanager. */
 const outageCodes: readonly ErrorCode[] = ['connect', 'timeout', 'unavailable'];
 
-export interface Reading extends Pick<Delivery, 'alertmanager' | 'reason'> {
+export interface Reading extends Pick<Delivery, 'alertmanager' | 'reason' | 'hasPeers'> {
   /** The alerts that are neither silenced nor inhibited. Undefined if they were not read. */
   readonly alerts?: readonly FiringAlert[];
 }
@@ -48,6 +54,10 @@ export class AlertmanagerLink {
     return this.#isConfigured ? 'configured' : 'local';
   }
 
+  get #peersKey(): string {
+    return `${this.#name}_peers`;
+  }
+
   /** Never rejects. */
   async read(): Promise<Reading> {
     try {
@@ -56,8 +66,9 @@ export class AlertmanagerLink {
       const reason = describeError(error);
       if (!outageCodes.includes(codeOf(error)))
         return { alertmanager: 'unknown', reason: `rackwatch cannot read Alertmanager: ${reason}` };
+      const hasPeers = this.#memory.get(ALERTMANAGER).has(this.#peersKey) || undefined;
       return this.isOurs
-        ? { alertmanager: 'silent', reason }
+        ? { alertmanager: 'silent', reason, hasPeers }
         : { alertmanager: 'unknown', reason: 'Alertmanager does not answer on this host, and may run on another' };
     }
   }
@@ -86,6 +97,7 @@ export class AlertmanagerLink {
     if (!this.isOurs)
       return { alertmanager: 'unknown', reason: 'the Alertmanager on this host lacks the configuration of rackwatch' };
     const alerts = (await readFiringAlerts(api, signal)).filter(isOfCluster);
+    await this.#rememberPeers(api, signal);
     if (hasWatchdog) return { alertmanager: 'works', alerts };
     // One Prometheus for many clusters has one Watchdog.
     return watchdogs.length > 0 && !this.hasSeenWatchdog
@@ -95,6 +107,12 @@ export class AlertmanagerLink {
           alerts,
         }
       : { alertmanager: 'no-watchdog', alerts };
+  }
+
+  /** A failure changes nothing, because the alerts prove the delivery without the status. */
+  async #rememberPeers(api: JsonApi, signal: AbortSignal): Promise<void> {
+    const count = await countClusterMembers(api, signal).catch(() => undefined);
+    if (count !== undefined) remember(this.#memory, ALERTMANAGER, this.#peersKey, count > 1 ? 'connected' : undefined);
   }
 
   async #use<T>(request: (api: JsonApi, signal: AbortSignal) => Promise<T>): Promise<T> {

@@ -59,7 +59,8 @@ export class DeliveryWatcher {
   get state(): Delivery | undefined {
     const isExpected = this.#getConfig().notify.length > 0 || this.#links.some((link) => link.hasSeenWatchdog);
     if (!isExpected || this.#startedAt === undefined) return undefined;
-    return { scrapes: this.#scrapes, alertmanager: this.#alertmanager, reason: this.#last?.reason };
+    const { hasPeers, reason } = this.#last ?? {};
+    return { scrapes: this.#scrapes, alertmanager: this.#alertmanager, reason, hasPeers };
   }
 
   /** Undefined before the first comparison. */
@@ -146,6 +147,7 @@ export class DeliveryWatcher {
     const wasOurs = own === 'unknown' && service?.alertmanager === 'silent';
     this.#alertmanager = mayArrive ? 'waiting' : wasOurs ? 'silent' : own;
     if (wasOurs && this.#last) this.#last = { ...this.#last, reason: service.reason };
+    if (service?.hasPeers && this.#last) this.#last = { ...this.#last, hasPeers: true };
   }
 
   /** `links.alertmanager` can be a reverse proxy of the local one, which only browsers can use. */

@@ -27,6 +27,12 @@ const silent = faultOf(
   actionWithHint('For notifications, start Alertmanager, or correct links.alertmanager'),
 );
 
+const silentWithPeers: Fault = {
+  ...silent,
+  text: 'Alertmanager does not answer, so alerts depend on its peers',
+  ...actionWithHint('Start Alertmanager. rackwatch does not check whether its peers deliver'),
+};
+
 const noRules = faultOf('Alertmanager', 'Alertmanager does not get the alerts of rackwatch', {
   hint: 'It lacks the alert Watchdog. For notifications, check rule_files and alerting in prometheus.yml',
 });
@@ -37,8 +43,9 @@ const noReceiver: Fault = {
   hint: 'Its log shows why the notifications fail',
 };
 
-function judgeAlertmanager({ alertmanager, reason }: Delivery, { activeAlerts = [] }: CheckContext): Fault | undefined {
-  if (alertmanager === 'silent') return { ...silent, details: reason ? [reason] : [] };
+function judgeAlertmanager(delivery: Delivery, { activeAlerts = [] }: CheckContext): Fault | undefined {
+  const { alertmanager, hasPeers, reason } = delivery;
+  if (alertmanager === 'silent') return { ...(hasPeers ? silentWithPeers : silent), details: reason ? [reason] : [] };
   if (alertmanager !== 'no-watchdog') return undefined;
   // Watchdog stops firing on purpose while all receivers of critical alerts fail.
   const areFailing = activeAlerts.some(({ labels }) => labels['alertname'] === 'AlertmanagerNotificationsFailing');
@@ -51,7 +58,8 @@ function findInterruptions(context: CheckContext): readonly Fault[] {
   const alertmanagerFault = judgeAlertmanager(delivery, context);
   if (delivery.scrapes !== 'missing') return alertmanagerFault ? [alertmanagerFault] : [];
   // Without Prometheus, Watchdog is missing too.
-  return alertmanagerFault?.text === silent.text && delivery.reason ? [notScraped, alertmanagerFault] : [notScraped];
+  const isSilent = delivery.alertmanager === 'silent' && delivery.reason;
+  return alertmanagerFault && isSilent ? [notScraped, alertmanagerFault] : [notScraped];
 }
 
 /** Keeps the finding while delivery is `waiting`, because restarting one of the programs doesn't prove a repair. */

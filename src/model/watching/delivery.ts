@@ -8,6 +8,8 @@ export interface Delivery {
   readonly alertmanager: 'works' | 'silent' | 'no-watchdog' | 'waiting' | 'unknown';
   /** Why Alertmanager is `silent` or `unknown`. */
   readonly reason?: string | undefined;
+  /** Set if a `silent` Alertmanager was connected to others at its last answer. They may still deliver. */
+  readonly hasPeers?: true | undefined;
 }
 
 /** An alert about this cluster that is neither silenced nor inhibited. */

@@ -153,3 +153,11 @@ export async function readRange(api: JsonApi, range: Range, signal: AbortSignal)
     timesMs: values.map(([seconds]) => seconds * 1000),
   }));
 }
+
+const clusterSchema = z.object({ cluster: z.object({ peers: z.array(z.unknown()) }) });
+
+/** Counts the live Alertmanagers that this one is connected to, including itself. @throws SourceError */
+export async function countClusterMembers(api: JsonApi, signal: AbortSignal): Promise<number> {
+  const { data } = clusterSchema.safeParse(await api.get('/api/v2/status', signal));
+  return data?.cluster.peers.length || 1;
+}

@@ -21,12 +21,14 @@ const watchdog = alertOf('Watchdog', { severity: 'none', component: 'rackwatch' 
 
 /** With the status 0, it closes each connection. */
 async function openAlertmanager(status: number) {
-  const fake = { status, alerts: [watchdog], original: '', posts: [] as unknown[], logins: new Set(), url: '' };
+  const answers = { status, alerts: [watchdog], original: '', peers: [{ name: 'a' }] };
+  const fake = { ...answers, posts: [] as unknown[], logins: new Set(), url: '' };
   const server = createServer(async (request, response) => {
     fake.logins.add(request.headers.authorization);
     if (fake.status === 0) return request.socket.destroy();
     if (request.method === 'POST') fake.posts.push(await json(request));
-    const body = request.url?.includes('status') ? { config: { original: fake.original } } : fake.alerts;
+    const { alerts, original, peers } = fake;
+    const body = request.url?.includes('status') ? { cluster: { peers }, config: { original } } : alerts;
     return response.writeHead(fake.status).end(JSON.stringify(body));
   }).listen(0, '127.0.0.1');
   onTestFinished(() => void server.close());
@@ -164,6 +166,25 @@ test('the Alertmanager of this host stays ours across a restart, until the link 
   await app.reload();
   await pass(60);
   expect(faults()).toEqual([]);
+});
+
+test('a silent Alertmanager leaves the alerts to the peers that it had at its last answer', async () => {
+  const WITH_PEERS = `${SILENT}, so alerts depend on its peers`;
+  const first = await setUp({ linked: { peers: [{ name: 'a' }, { name: 'b' }] } });
+  const { installation, linked, run } = first;
+  linked.status = 0;
+  await first.pass(60);
+  expect(first.faults()).toEqual([WITH_PEERS]);
+  expect(await run('doctor')).toMatchObject({ code: 1, stdout: expect.stringContaining(WITH_PEERS) });
+  await first.stop();
+  const { faults, pass } = await startService(installation);
+  await pass(60);
+  expect(faults()).toEqual([WITH_PEERS]);
+  Object.assign(linked, { status: 200, peers: [{ name: 'a' }] });
+  await pass(20);
+  linked.status = 0;
+  await pass(60);
+  expect(faults()).toEqual([SILENT]);
 });
 
 test('the texts of alerts lose their escape and direction characters', async () => {
