@@ -9,7 +9,6 @@ import {
   isStranger,
   isSystemDisk,
   nodesByMember,
-  wasWritable,
 } from '../model/members/hosts.ts';
 import { membersByName } from '../model/members/index-of-members.ts';
 import { nameServers } from '../model/watching/not-verified/servers.ts';
@@ -31,7 +30,7 @@ export function prepareDisks(cluster: CheckInput, allFindings: readonly DatedFin
   const unreported = [...membersByName(facts).keys()].filter((name) => !blocking.some(({ member }) => member === name));
   const shared = [
     ...blocking.map(judgeFinding),
-    ...unreported.flatMap((member) => judgeDatabaseDisk(cluster, member) ?? []),
+    ...unreported.flatMap((member) => judgeDatabaseSpace(facts, member) ?? []),
     ...listUnreadDisks(facts),
   ];
   const readOnly = findings.filter(
@@ -44,17 +43,15 @@ export function prepareDisks(cluster: CheckInput, allFindings: readonly DatedFin
 const judgeFinding = ({ check, state, text, thing }: DatedFinding): Outcome =>
   (state === 'unknown' ? unknown : already)({ check, thing, text, remedy: remedyOf(check) });
 
-/** Needs no finding, because a small disk can be full below the threshold of `HostDiskNearlyFull`. */
-function judgeDatabaseDisk({ facts, hasSeen }: CheckInput, member: string): Outcome | undefined {
-  const node = nodesByMember(facts).get(member);
+/** A small disk can be full below the threshold of `HostDiskNearlyFull`, and then has no finding. */
+function judgeDatabaseSpace(facts: FactsView, member: string): Outcome | undefined {
   const disk = blockedDatabaseDisk(facts, member);
-  if (!node || !disk || !wasWritable(node, disk, hasSeen)) return undefined;
-  const check = disk.isReadOnly ? 'HostDiskReadOnly' : 'HostDiskNearlyFull';
-  const problem = disk.isReadOnly ? 'has become read-only' : 'has no room for the database';
+  if (!disk || disk.isReadOnly) return undefined;
+  const check = 'HostDiskNearlyFull';
   return already({
     check,
     thing: filesystemThing(member, disk.mountpoint).id,
-    text: `${member}'s system disk (${disk.mountpoint}) ${problem}`,
+    text: `${member}'s system disk (${disk.mountpoint}) has no room for the database`,
     remedy: remedyOf(check),
   });
 }

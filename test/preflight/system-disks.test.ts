@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { createLimits } from '../../src/checks/framework/limits.ts';
+import { WRITABLE_DISK } from '../../src/sources/node/facts.ts';
 import { disk, host } from '../sources/node/hosts.ts';
 import { ask, lxd, texts } from './asking.ts';
 
@@ -14,6 +15,18 @@ test.each([
   const limits = createLimits({ HostDiskNearlyFull: threshold });
   expect(texts(ask(observed, 'a', { limits }))).toEqual(['no', reason]);
 });
+
+test.each([{}, { HostDiskReadOnly: false as const }])(
+  'with the limits %j, a database disk that has become read-only is one reason against any reboot',
+  (settings) => {
+    const observed = withNodes(node('a'), node('b'), node('c', { isReadOnly: true }));
+    const answer = ask(observed, 'a', {
+      limits: createLimits(settings),
+      hasSeen: ({ kind }) => kind === WRITABLE_DISK,
+    });
+    expect(texts(answer)).toEqual(['no', "c's system disk (/) has become read-only"]);
+  },
+);
 
 test('a disk that node_exporter has only ever seen as read-only does not prevent a reboot', () => {
   expect(texts(ask(withNodes(node('a'), node('b'), node('c', { isReadOnly: true }))))).toEqual(['yes']);
