@@ -55,9 +55,8 @@ export function describeIncident(incident: IncidentParts): Description {
   const members = [...new Set(causes.map(({ member = '' }) => member))].filter(Boolean);
   // For a failed collector, the reader needs to know what is unknown.
   const unknown = cause.part === 'watching' ? effects.find(({ part }) => part !== 'watching') : undefined;
-  const { otherOutages, worstEffect } = unknown
-    ? { otherOutages: [], worstEffect: undefined }
-    : describeEffects(incident);
+  const named = withoutOrigins(incident);
+  const { otherOutages, worstEffect } = unknown ? { otherOutages: [], worstEffect: undefined } : describeEffects(named);
   const title = worstEffect ? `${describeGroup(causes, false)}, and ${worstEffect}` : describeGroup(causes, true);
   return {
     what,
@@ -67,9 +66,19 @@ export function describeIncident(incident: IncidentParts): Description {
     worstEffect,
     title: unknown && cause.subject.kind !== 'program' ? unknown.text : title,
     otherOutages,
-    affected: describeAffected(incident),
+    affected: describeAffected(named),
     hint: hintOf(incident),
   };
+}
+
+/** A site that fails together with its origin is one service, which clients know by its name. */
+function withoutOrigins(incident: IncidentParts): IncidentParts {
+  const sites = incident.losses.filter(({ failingOrigin }) => failingOrigin);
+  const isCovered = ({ state, thing }: DatedFinding) =>
+    sites.some(
+      ({ failingOrigin, faults }) => failingOrigin === thing && faults?.some((fault) => fault.state === state),
+    );
+  return { ...incident, effects: incident.effects.filter((effect) => !isCovered(effect)) };
 }
 
 const firstStartOf = (findings: readonly DatedFinding[]): number =>

@@ -39,6 +39,7 @@ function start() {
 }
 
 const stopped = { ...guest('web'), isStopRequested: true };
+const crashed = { ...guest('web'), stopReason: 'itself' };
 const both = { name: badGateway, origin: refused };
 
 test.each<[string, number, Failures]>([
@@ -59,8 +60,15 @@ test('a stop that lasts is one incident of the instance', () => {
 });
 
 test('a crash of the instance is one outage', () => {
-  const { play } = start();
-  expect(play(16, both, { ...guest('web'), stopReason: 'itself' })).toHaveLength(1);
+  const { play, traced } = start();
+  expect(play(16, both, crashed)).toEqual([`p/web has stopped by itself, and clients cannot use ${SITE}`]);
+  expect(traced.evaluator.records.latest?.verdict.incidents).toMatchObject([
+    { affected: `clients of ${SITE} of p/web`, effects: { length: 2 } },
+  ]);
+});
+
+test('a crash names the origin while a cache keeps the name working', () => {
+  expect(start().play(16, { origin: refused }, crashed)).toEqual([expect.stringContaining(`${SITE} (origin)`)]);
 });
 
 test('a short stop that excuses the origin excuses the name too', () => {

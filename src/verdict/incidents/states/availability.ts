@@ -28,13 +28,15 @@ export interface Availability extends Subject {
   readonly faults?: readonly DatedFinding[];
   /** The steps at which the paths of an instance are cut, unless it has stopped. */
   readonly cuts?: readonly Step[];
+  /** For the probe of a site's name: the id of the probe of its published port, if that fails for the same reason. */
+  readonly failingOrigin?: string;
   /** Its server has not reported it. */
   readonly isUnread?: true;
 }
 
 type Judged = { readonly input: CheckInput; readonly findings: readonly DatedFinding[]; readonly states: States };
 
-type Judgement = Pick<Availability, 'condition' | 'faults' | 'cuts'>;
+type Judgement = Pick<Availability, 'condition' | 'faults' | 'cuts' | 'failingOrigin'>;
 
 /** For a thing that does not work, or may not. An acceptance changes nothing for its clients. */
 function judgeFailure(faults: readonly DatedFinding[]): Judgement {
@@ -74,8 +76,11 @@ function judgeInstance(instance: InstanceFacts, states: States): Judgement {
   return { condition: findings.some(({ ifConfirmed }) => ifConfirmed?.state === 'broken') ? 'unconfirmed' : 'up' };
 }
 
-function judgeProbe({ condition, thing }: PlacedProbe, states: States): Judgement {
-  if (condition === 'fails') return judgeFailure(states.findingsOf(thing));
+function judgeProbe({ condition, failingOrigin, thing }: PlacedProbe, states: States): Judgement {
+  if (condition === 'fails') {
+    const failure = judgeFailure(states.findingsOf(thing));
+    return failingOrigin ? { ...failure, failingOrigin: failingOrigin.thing.id } : failure;
+  }
   return { condition: condition === 'passes' ? 'up' : condition === 'idle' ? 'stopped' : 'unknown' };
 }
 
