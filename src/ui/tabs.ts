@@ -28,7 +28,8 @@ export function lookOfSection(
   if (section === 'servers' && states.lostServers.length > 0) return 'broken';
   const kind = kindsOfSections[section];
   if (kind && states.hasCut(kind)) return 'broken';
-  return worstLook(findings.filter((one) => affectsState(one) && sectionOf(one) === section).map(lookOf));
+  const faults = findings.filter((finding) => affectsState(finding) && sectionOf(finding) === section);
+  return worstLook(faults.map((fault) => states.ofFinding(fault)));
 }
 
 /** A list that was not read is not empty. */

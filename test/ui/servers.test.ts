@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
-import { renderAt, rowsOf } from './render.ts';
+import { lookOfSection } from '../../src/ui/tabs.ts';
+import { summariseServers } from '../../src/verdict/incidents/servers.ts';
+import type { LatestResult } from '../../src/verdict/records.ts';
+import { start, viewsOf } from '../verdict/assessing.ts';
+import { lxd as smallCluster } from '../verdict/small-cluster.ts';
+import { renderAt, renderRecords, rowsOf } from './render.ts';
 
 test('the table marks the reachable servers that need a reboot', () => {
   const members = ['a', 'b', 'c'].map((name) => ({ name, url: '', status: 'online', roles: [] }));
@@ -11,4 +16,24 @@ test('the table marks the reachable servers that need a reboot', () => {
   ];
   const marked = rowsOf(renderAt('/servers', { lxd }), 'Servers').filter((row) => /needs a reboot/.test(row.join()));
   expect(marked.map(([name]) => name)).toEqual(['a']);
+});
+
+test.each([
+  ['nothing else', true, 'unknown'],
+  ['its tunnel', false, 'degraded'],
+])('a silent server that has lost %s has the state of its card', (_, hasTunnel, state) => {
+  const evaluator = start();
+  for (const second of [0, 15, 30]) {
+    const isUp = second === 0;
+    const views = viewsOf({
+      lxd: [...(smallCluster().lxd ?? []), { target: 'a', facts: {}, up: isUp }],
+      ovn: [{ target: 'b', facts: { tunnels: [{ member: 'b', peer: 'a', up: isUp || hasTunnel }] } }],
+    }).map((view) => (view.up ? view : { ...view, unansweredSeconds: second - 5 }));
+    evaluator.update(views, 3_600_000 + 1000 * second);
+  }
+  const latest = evaluator.records.latest as LatestResult;
+  expect(latest.verdict.groups).toMatchObject([{ state, cause: { check: 'MemberSilent', state: 'unknown' } }]);
+  expect(renderRecords('/', evaluator.records)).toContain(`<span class="state ${state}">does not answer</span>`);
+  expect(lookOfSection(latest, 'servers')).toBe(state);
+  expect(summariseServers(latest.input.facts, latest.verdict)[0]?.state).toBe(state);
 });

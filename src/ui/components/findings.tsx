@@ -79,7 +79,7 @@ function FindingRow({ finding }: OfFinding) {
   const hint = hasAction ? adviceOf([finding], finding.hint).hint : finding.hint;
   return (
     <li>
-      <Mark look={finding.silence && states.lostServers.length > 0 ? 'broken' : lookOf(finding)} />
+      <Mark look={states.ofFinding(finding)} />
       <div class="text">
         <Link to={urlOfThing(facts, finding)}>{text}</Link> <Since atMs={sinceMs} />
         <EvidenceAge of={[finding]} />

@@ -31,6 +31,7 @@ import { listAllNotVerified } from '../text/not-verified.ts';
 import { describeWaiting } from '../text/waiting.ts';
 import { groupIncidents, type Incident, isOfCluster, listIncidents } from './incidents.ts';
 import { type Availability, conditionsOfInstances, isLostInstance, listAvailability } from './states/availability.ts';
+import { lookOf } from './states/looks.ts';
 import { States } from './states/states.ts';
 
 export interface PartVerdict {
@@ -138,6 +139,7 @@ export function computeVerdict(
     workScope,
   );
   const incidents = listIncidents(findings, availability);
+  for (const incident of incidents) states.addIncident(incident.causes, lookOf(incident));
   const groups = groupIncidents(incidents);
   const { acceptedOutages, allIncidents } = addAcceptedIncidents(incidents, findings, availability);
   const monitoredParts = new Set<ClusterPart>([

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { withCommand } from '../../../src/checks/framework/commands.ts';
 import type { FaultDefinition } from '../../../src/checks/framework/definition.ts';
 import type { Finding } from '../../../src/checks/framework/finding.ts';
@@ -8,7 +8,8 @@ import { linksOf } from '../../../src/telemetry/alert-links.ts';
 import { renderLive } from '../../../src/ui/render.tsx';
 import { findingsOf } from '../../../src/verdict/incidents/verdict.ts';
 import { inputOf } from '../../checks/judging.ts';
-import type { WatchedDemo } from '../../support/scenarios/watched-demo.ts';
+import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
+import { type WatchedDemo, watchDemo } from '../../support/scenarios/watched-demo.ts';
 import { watchFault } from '../../support/scenarios/with-fault.ts';
 import { findRoute, textOf } from '../../ui/render.ts';
 
@@ -47,6 +48,20 @@ test.each([
     );
   },
 );
+
+test('in the first seconds after a server hangs, the table is as broken as the card', async () => {
+  const demo = await watchDemo({ only: ['lxd', 'ovn'], minAge: '5s' });
+  onTestFinished(() => demo.close());
+  for (let step = 0; step < 4; step++) {
+    await demo.render();
+    if (step === 3) demo.state.hang('langara');
+    await passTimeTo(Date.now() + (step === 3 ? 5000 : 10_000));
+  }
+  await demo.render();
+  const html = open(demo, '/');
+  expect(cardOf(html)).toMatch(/^langara does not answer rackwatch Broken /);
+  expect(html).toContain('<span class="state broken">does not answer</span>');
+});
 
 test('one tap accepts a card whose outage is worse than its two causes', async () => {
   const demo = await watchFault('quorum-lost', ['lxd', 'ceph']);

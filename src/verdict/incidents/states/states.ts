@@ -32,6 +32,7 @@ export class States {
   readonly #unread = new Set<string>();
   readonly #idle: ReadonlySet<string>;
   readonly #looks = new Map<string, Look>();
+  readonly #looksOfSilences = new Map<DatedFinding, Look>();
   readonly #kindsWithCut = new Map<ThingKind, boolean>();
 
   constructor(input: ProbeInput & Pick<CheckInput, 'remembered'>, findings: readonly DatedFinding[]) {
@@ -53,6 +54,24 @@ export class States {
   /** Adds things without current data. Call it before asking for their state. */
   addUnread(things: readonly Thing[]): void {
     for (const { id } of things) this.#unread.add(id);
+  }
+
+  /**
+   * Until the cluster lists a silent server as offline, only the effects show how bad its absence is. So the server
+   * takes the look of its incident.
+   */
+  addIncident(causes: readonly DatedFinding[], look: Look): void {
+    for (const cause of causes) {
+      if (cause.subject.kind !== 'server' || lookOf(cause) !== 'unknown') continue;
+      this.#looksOfSilences.set(cause, look);
+      this.#looks.set(cause.thing, worstLook([this.of(cause.subject), look]));
+    }
+  }
+
+  /** A silence has the look of what was lost with it. */
+  ofFinding(finding: DatedFinding): Look {
+    if (finding.silence && this.lostServers.length > 0) return 'broken';
+    return this.#looksOfSilences.get(finding) ?? lookOf(finding);
   }
 
   /** Whether a thing has no current data, whatever its findings are. */
