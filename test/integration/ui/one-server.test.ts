@@ -1,5 +1,5 @@
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
-import { passTimeTo } from '../../support/scenarios/simulated-time.ts';
+import { passTimeTo, passTimeUntil } from '../../support/scenarios/simulated-time.ts';
 
 // The modules of the demo build their inventory when they are imported.
 vi.resetModules();
@@ -9,7 +9,7 @@ const { ScenarioRunner } = await import('../../../src/demo/scenario-runner.ts');
 const { scenarios } = await import('../../../src/demo/scenarios/index.ts');
 const { renderPage } = await import('../../../src/ui/render.tsx');
 const { watchDemo } = await import('../../support/scenarios/watched-demo.ts');
-const { findRoute, linksOf, rowsOf, textOf } = await import('../../ui/render.ts');
+const { findRoute, linksOf, renderRecords, rowsOf, textOf } = await import('../../ui/render.ts');
 
 /** Plays a scenario for five minutes, after which the last facts of a silent server have expired. */
 async function openPages(scenario: string, only?: readonly string[]) {
@@ -72,3 +72,26 @@ test('without node_exporter, the pages say what they lack', async () => {
   expect(textOf(render('/'))).toContain('Instance CPU');
   expect(textOf(render('/monitoring'))).toMatch(/full system disks.*apt install/);
 });
+
+test.each([
+  ['without planned work', false, 'broken', 'down'],
+  ['under planned work', true, 'degraded', 'planned'],
+])(
+  '%s, the instances of the dead server look alike, with or without a probe',
+  async (_, isPlanned, state, condition) => {
+    const demo = await watchDemo({ only: ['lxd', 'probes'], minAge: '10s', writesStateFile: true });
+    onTestFinished(() => demo.close());
+    if (isPlanned) demo.plan('server.homelab', 3600);
+    for (let step = 0; step < 10; step++) {
+      if (step === 3) demo.state.kill('homelab');
+      const nextMs = Date.now() + 15_000;
+      await demo.render();
+      await passTimeUntil(() => Date.now() >= nextMs);
+    }
+    const { availability, ...verdict } = demo.app.verdict();
+    expect(verdict.state).toBe(state);
+    expect(availability.filter((entry) => entry.kind === 'instance' && entry.condition === condition)).toHaveLength(7);
+    const rows = rowsOf(renderRecords('/instances', demo.app.evaluator.records), 'Instances');
+    expect(rows.map(([, word]) => word)).toEqual(Array(8).fill(expect.stringMatching(/^last seen [12] min ago$/)));
+  },
+);

@@ -29,6 +29,7 @@ export class States {
   readonly #findings: readonly DatedFinding[];
   readonly #about: (thing: Thing) => readonly DatedFinding[];
   readonly #ofServices: ReadonlyMap<string, readonly DatedFinding[]>;
+  readonly #totalSilence: DatedFinding | undefined;
   readonly #unread = new Set<string>();
   readonly #idle: ReadonlySet<string>;
   readonly #looks = new Map<string, Look>();
@@ -46,6 +47,7 @@ export class States {
     this.lostServers = areAllServersDown(findings.filter(affectsState)) ? rememberedMembers(input) : [];
     this.#about = indexByThing(findings);
     this.#ofServices = indexServiceFaults(facts, findings);
+    this.#totalSilence = findings.find(({ silence }) => silence === 'total');
     this.#idle = new Set([...listIdle(facts), ...probes('idle')].map(({ id }) => id));
     this.addUnread([...listUnread(facts), ...probes('fails', 'unreached', 'cutOff')]);
     this.pathFaults = faultsForPaths(findings, this.#about);
@@ -150,7 +152,9 @@ export class States {
   #judge(thing: Thing): Look {
     if (thing.kind === 'server' && this.lostServers.includes(thing.keys.join())) return 'broken';
     // A silent device is `degraded` for the monitoring, but its own state is unknown.
-    const faults = this.findingsOf(thing).filter(({ part, state }) => state !== 'info' && part !== 'watching');
+    const faults = this.findingsOf(thing).filter(
+      (fault) => fault.state !== 'info' && fault.part !== 'watching' && !this.#isServiceOfLostServer(fault, thing),
+    );
     const isDown = (finding: DatedFinding) =>
       finding.isOutOfService && finding.thing === thing.id && thing.kind !== 'server' && lookOf(finding) === 'degraded';
     const reading = this.#read(thing);
@@ -162,6 +166,12 @@ export class States {
       !faults.some((fault) => fault.isMaintenance && fault.thing === thing.id);
     const isAccepted = ({ fault }: Step) => faults.some((ofThing) => ofThing === fault) && look === 'accepted';
     return isInUse && !this.cutsOf(thing).every(isAccepted) ? 'broken' : look;
+  }
+
+  /** If no server answers, an instance with a probe is no worse off than the others, so all of them are unknown. */
+  #isServiceOfLostServer(fault: DatedFinding, thing: Thing): boolean {
+    if (!this.#totalSilence || fault.cause?.thing !== this.#totalSilence.thing) return false;
+    return this.#ofServices.get(thing.id)?.includes(fault) === true;
   }
 
   /** Also holds while the list of instances is old. */
