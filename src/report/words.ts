@@ -71,29 +71,47 @@ export const inWordsOf = ({ hasLoneProject }: { readonly hasLoneProject: boolean
 
 const lossWords = { down: '', planned: 'stopped as planned: ', unknown: 'state unknown: ' };
 
+export const MAX_AFFECTED_NAMES = 3;
+
+export interface AffectedList {
+  /** Precedes the names, or replaces them. */
+  readonly prefix: string;
+  readonly subjects: readonly (Subject & { readonly title: string })[];
+}
+
+type WithAffected = { readonly affected?: readonly Affected[] | undefined };
+
 /**
- * The names with the worst loss, services first. Empty if there are none.
+ * The subjects with the worst loss, services first.
  * @param isSought selects names, such as those that a filter has found. It is ignored if it selects none.
  */
-export function describeAffected(
-  { affected = [] }: { readonly affected?: readonly Affected[] | undefined },
+export function listAffected(
+  { affected = [] }: WithAffected,
   probeTitles: ReadonlyMap<string, string>,
   isSought = (_: Subject) => false,
-): string {
+): AffectedList {
   const all = affected.flatMap(({ condition, kind, names }) => names.map((name) => ({ condition, kind, name })));
   const { condition } = all.find(isSought) ?? all[0] ?? {};
   const rank = (one: Subject) => (isSought(one) ? 0 : one.kind === 'probe' ? 1 : 2);
   const shown = all.filter((one) => one.condition === condition);
   // A DNS server is one of the instances.
   const others = shown.filter((one) => one.kind !== 'dns' || isSought(one));
-  const names = (others.length > 0 ? others : shown)
+  const subjects = (others.length > 0 ? others : shown)
     .sort((a, b) => rank(a) - rank(b))
-    .map((one) => titleOfSubject(one, probeTitles));
+    .map(({ kind, name }) => ({ kind, name, title: titleOfSubject({ kind, name }, probeTitles) }));
   const instanceCount = new Set(shown.flatMap(({ kind, name }) => (kind === 'instance' ? name : []))).size;
   if (condition === 'planned' && instanceCount > 2 && !all.some(isSought))
-    return `${instanceCount} instances stopped as planned`;
+    return { prefix: `${instanceCount} instances stopped as planned`, subjects: [] };
   // The title of a probe already names its instance.
-  const first = names.slice(0, 3);
-  const unique = new Set(names.filter((name) => !first.some((title) => title.endsWith(` of ${name}`))));
-  return condition ? lossWords[condition] + enumerate([...unique]) : '';
+  const first = subjects.slice(0, MAX_AFFECTED_NAMES);
+  const unnamed = subjects.filter(({ title }) => !first.some((other) => other.title.endsWith(` of ${title}`)));
+  const byTitle = new Map(unnamed.map((subject) => [subject.title, subject]));
+  return { prefix: condition ? lossWords[condition] : '', subjects: [...byTitle.values()] };
+}
+
+/** Empty if nothing was affected. */
+export function describeAffected(entry: WithAffected, probeTitles: ReadonlyMap<string, string>): string {
+  const { prefix, subjects } = listAffected(entry, probeTitles);
+  const titles = subjects.map(({ title }) => title);
+  return prefix + enumerate(titles, MAX_AFFECTED_NAMES);
 }

@@ -1,16 +1,17 @@
 import type { Subject } from '../../archive/uptime.ts';
 import { listProbeTitles } from '../../checks/probes/titles.ts';
 import { MINUTE_MS } from '../../engine/units.ts';
-import { describeAffected, inWordsOf } from '../../report/words.ts';
+import { type AffectedList, inWordsOf, listAffected, MAX_AFFECTED_NAMES } from '../../report/words.ts';
 import { formatDuration, formatExactDuration } from '../../usage/format.ts';
 import type { LogEntry } from '../../verdict/history/log-entry.ts';
 import { lookOf } from '../../verdict/incidents/states/looks.ts';
-import { Link, Time } from '../components/basics.tsx';
+import { joined, Link, Time } from '../components/basics.tsx';
 import { stateColumn } from '../components/columns.tsx';
 import type { Column } from '../components/table.tsx';
 import type { Page } from '../context.ts';
 import { wordOf } from '../looks.ts';
-import { runbookUrl } from '../urls.ts';
+import { instanceUrl, probeUrl, runbookUrl } from '../urls.ts';
+import { listInstances } from './instances.tsx';
 
 type Entry = Omit<LogEntry, 'size'>;
 
@@ -22,6 +23,31 @@ function showDuration({ fromMs, outages = [], toMs }: Entry, atMs: number) {
       <span class="soft">, outage {formatExactDuration(outageMs)}</span>
     ),
   ];
+}
+
+/** Undefined for an instance or a probe that no longer exists. */
+function urlOfSubject(page: Page, { kind, name }: Subject, probeTitles: ReadonlyMap<string, string>) {
+  if (kind === 'dns') return 'services';
+  if (kind === 'probe') return probeTitles.has(name) ? probeUrl(name) : undefined;
+  const [project, shortName] = name.split('/');
+  const instance = listInstances(page).find((other) => other.name === shortName && other.project === project);
+  return instance && instanceUrl(instance);
+}
+
+function showAffected(page: Page, { prefix, subjects }: AffectedList, probeTitles: ReadonlyMap<string, string>) {
+  const items = subjects.slice(0, MAX_AFFECTED_NAMES).map((subject) => {
+    const title = inWordsOf(page, subject.title);
+    const url = urlOfSubject(page, subject, probeTitles);
+    return url ? <Link to={url}>{title}</Link> : title;
+  });
+  if (subjects.length > items.length) items.push(`${subjects.length - items.length} more`);
+  return (
+    <span class="soft affected">
+      {prefix}
+      {items.length > 1 && [joined(items.slice(0, -1), ', '), ' and ']}
+      {items.at(-1)}
+    </span>
+  );
 }
 
 /** @param isSought selects the affected names that come first */
@@ -58,7 +84,7 @@ export function entryColumns(page: Page, isSought?: (subject: Subject) => boolea
       title: 'Affected',
       kind: 'prose',
       value: ({ affected }) => affected?.reduce((count, { names }) => count + names.length, 0) || undefined,
-      cell: (entry) => <span class="soft">{inWordsOf(page, describeAffected(entry, titles, isSought))}</span>,
+      cell: (entry) => showAffected(page, listAffected(entry, titles, isSought), titles),
     },
     runbook: {
       title: 'Runbook',
