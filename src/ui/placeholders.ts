@@ -11,7 +11,6 @@ function valuesOf(finding: Finding, { facts }: CheckInput): Values {
   const { keys, kind } = finding.subject;
   const [{ device, osd, peer, pool, project, proxy, router, switch: switchName, zone } = {}] = labelSetsOf(finding);
   const common = {
-    MEMBER: finding.member,
     PROJECT: project,
     BACKEND: proxy,
     N: osd,
@@ -62,9 +61,9 @@ const forSouthbound = (code: string): string =>
     .replaceAll('ovnnb_db.ctl cluster', 'ovnsb_db.ctl cluster')
     .replaceAll(/(?<=cluster\/\w+ )OVN_Northbound/g, 'OVN_Southbound');
 
-/** Adapts the commands of a runbook to a fault. */
-export function commandsFor(finding: Finding, input: CheckInput): (code: string) => string {
-  const values = valuesOf(finding, input);
+/** Adapts the commands of a runbook to a fault. @param onlyServer its name, if there is only one server */
+export function commandsFor(finding: Finding, input: CheckInput, onlyServer?: string): (code: string) => string {
+  const values = { ...valuesOf(finding, input), MEMBER: finding.member || onlyServer };
   const isIncus = clientOf(input) === 'incus';
   const isSouthbound = [finding.subject.kind, labelSetsOf(finding)[0]?.['db']].includes('southbound');
   return (code) => {

@@ -1,10 +1,16 @@
+import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import type { CheckInput } from '../../src/checks/framework/check.ts';
 import type { Finding } from '../../src/checks/framework/finding.ts';
 import { faults } from '../../src/checks/index.ts';
 import { buildServer } from '../../src/http/server.ts';
 import { thingOf } from '../../src/model/things.ts';
+import type { View } from '../../src/ui/context.ts';
+import { textPage } from '../../src/ui/pages/runbook.tsx';
 import { commandsFor, fillCommands } from '../../src/ui/placeholders.ts';
+import { Serving } from '../archive/serving.ts';
+import { renderRecords, textOf } from '../ui/render.ts';
+import { lxd } from '../verdict/small-cluster.ts';
 import { appOf } from './fake-source.ts';
 
 const server = buildServer(appOf());
@@ -58,4 +64,17 @@ test('the commands are for the server and the database of the fault', () => {
     'ovs-appctl -t /var/run/ovn/ovnsb_db.ctl cluster/kick OVN_Southbound 53e4',
     "ssh a 'incus list; systemctl status incus'",
   ]);
+});
+
+test.each([
+  [['a'], 'ping a; ssh a '],
+  [['a', 'b'], 'ping MEMBER; ssh MEMBER '],
+])('with the silent servers %j, ClusterSilent has the command %s', (names, command) => {
+  const members = names.map((name) => ({ name, url: '', status: 'online', roles: [] }));
+  const silent = { lxd: ['cluster', ...names].map((target) => ({ target, up: false, facts: {} })) };
+  const serving = new Serving().pass(1, lxd({ members })).pass(5, silent);
+  const file = 'alerts/runbooks/ClusterSilent.md';
+  const view: View = (page) => textPage({ file, markdown: readFileSync(file, 'utf8'), served: new Set() }, page);
+  const html = renderRecords('/runbooks/ClusterSilent?thing=target.lxd.cluster', serving.records, { view });
+  expect(textOf(html)).toContain(command);
 });

@@ -25,6 +25,8 @@ export interface Given {
   readonly records?: Records;
   readonly events?: readonly SystemEvent[];
   readonly monitoring?: Visit['monitoring'];
+  /** For a page that is not in `views`, such as a runbook. */
+  readonly view?: View;
 }
 
 export function findRoute(path: string): { readonly view: View; readonly params: Visit['params'] } {
@@ -63,7 +65,7 @@ export function renderRecords(url: string, records: Records, given: Given = {}):
       ),
   } as unknown as Visit['app'];
   const { pathname, searchParams: query } = new URL(url, 'http://localhost');
-  const { params, view } = findRoute(pathname);
+  const { params, view } = given.view ? { params: {}, view: given.view } : findRoute(pathname);
   return renderLive({ app, path: pathname.slice(1), query, params, nowMs: input.nowMs, monitoring }, view);
 }
 

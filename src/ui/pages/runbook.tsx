@@ -41,8 +41,9 @@ const endedCard = (
 export function textPage(text: Text, visit: Visit): Content {
   const [name, thing, cluster] = [basename(text.file, '.md'), visit.query.get('thing'), clusterOf(visit)];
   const finding = cluster?.findings.find((one) => one.check === name && one.thing === thing);
+  const adaptCommands = cluster && finding && commandsFor(finding, cluster.result.input, cluster.onlyServer);
   // Marked escapes the names in the commands, and the files have no other foreign text.
-  const html = renderMarkdown(text, cluster && finding && commandsFor(finding, cluster.result.input));
+  const html = renderMarkdown(text, adaptCommands);
   return {
     title: /^# (.*)/m.exec(text.markdown)?.[1] ?? name,
     body: (
