@@ -3,7 +3,7 @@ import type { Logger } from 'pino';
 import { isDashboardUsed } from './checks/framework/dashboard-sources.ts';
 import { configuredSources } from './config/load.ts';
 import { keysOfStart, Reloader, type ReloadOptions } from './config/reloader.ts';
-import type { Config } from './config/schema.ts';
+import { type Config, configSchema } from './config/schema.ts';
 import { defaultStateFile } from './config/state-location.ts';
 import { type CompareFiles, DeliveryWatcher } from './delivery/watcher.ts';
 import { type Clock, type MonotonicMs, systemClock, type WallMs, wallOffset } from './engine/clock.ts';
@@ -108,6 +108,10 @@ export class App {
 
   get config(): Config {
     return this.#config;
+  }
+
+  get configSchema(): ReturnType<typeof configSchema> {
+    return configSchema(this.#options.sources, this.#options.insights);
   }
 
   get configFile(): string | undefined {

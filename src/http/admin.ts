@@ -1,8 +1,8 @@
 import type { FastifyInstance } from 'fastify';
-import { stringify } from 'yaml';
 import type { App } from '../app.ts';
 import { MAX_CONFIG_ERROR_LENGTH } from '../config/reloader.ts';
 import { describeError } from '../engine/errors.ts';
+import { renderConfig } from './config-text.ts';
 
 export function adminRoutes(server: FastifyInstance, app: App): void {
   server.get('/-/healthy', async () => 'rackwatch is healthy.\n');
@@ -22,10 +22,5 @@ export function adminRoutes(server: FastifyInstance, app: App): void {
     }
   });
 
-  server.get('/config', async (_request, reply) =>
-    // Converting to JSON and back replaces each Secret with "<secret>".
-    reply
-      .type('text/yaml; charset=utf-8')
-      .send(stringify(JSON.parse(JSON.stringify({ ...app.config, file: undefined })))),
-  );
+  server.get('/config', async (_request, reply) => reply.type('text/yaml; charset=utf-8').send(renderConfig(app)));
 }

@@ -124,6 +124,7 @@ test('health, readiness and the effective configuration', async () => {
   const config = await server.inject('/config');
   expect(config.headers['content-type']).toContain('text/yaml');
   expect(config.body).toContain('password: <secret>');
+  expect(config.body).toContain('timeout: 9s');
   expect(config.body).not.toContain('hunter2');
   await app.close();
 });

@@ -86,7 +86,7 @@ test('SIGHUP applies a valid file completely and rejects an invalid one', async 
   await until(() => output().includes('not reloaded'), { what: 'the broken file is refused' });
   expect(output()).toContain(`${file}:3:1: wrong: unknown key`);
   expect(await metric('rackwatch_config_last_reload_successful')).toBe(0);
-  expect(await config()).toContain('scrape_timeout: 10000');
+  expect(await config()).toContain('scrape_timeout: 10s');
   const refused = await fetch(`${url}/-/reload`, { method: 'POST' });
   expect([refused.status, await refused.text()]).toEqual([422, expect.stringContaining('wrong: unknown key')]);
 
@@ -95,7 +95,7 @@ test('SIGHUP applies a valid file completely and rejects an invalid one', async 
   await until(() => output().includes('the new web_config_file takes effect at the next start'), {
     what: 'the warning',
   });
-  expect(await config()).toContain('scrape_timeout: 7000');
+  expect(await config()).toContain('scrape_timeout: 7s');
   expect(await metric('rackwatch_config_last_reload_successful')).toBe(1);
   expect(await metric('rackwatch_config_last_reload_success_timestamp_seconds')).toBeGreaterThan(before);
   child.kill('SIGTERM');
