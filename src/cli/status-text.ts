@@ -83,8 +83,7 @@ function namesForAccept({ causes }: Status['incidents'][number]): readonly strin
   return causes.length > MAX_NAMES ? [...names, `and ${causes.length - MAX_NAMES} more`] : names;
 }
 
-const statusOf = ({ answers, status }: ServerResponse): string =>
-  answers || status === 'offline' ? plainText(status) : `${plainText(status)}, no answer`;
+const statusOf = ({ reason, status }: ServerResponse): string => plainText(reason ?? status);
 
 const instancesOf = ({ instances }: ServerResponse): string => (instances ? describeCounts(instances) : 'unknown');
 

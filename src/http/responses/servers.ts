@@ -5,6 +5,7 @@ export interface ServerResponse {
   readonly name: string;
   readonly status: string;
   readonly answers: boolean;
+  readonly reason?: string | undefined;
   readonly state: 'broken' | 'degraded' | 'unknown' | 'ok';
   readonly isMaintenance: boolean;
   readonly instances?:
@@ -17,12 +18,14 @@ export const toServerResponse = ({
   instances,
   isMaintenance,
   name,
+  reason,
   state,
   status,
 }: ServerSummary): ServerResponse => ({
   name,
   status,
   answers,
+  reason,
   state,
   isMaintenance,
   instances,

@@ -4,6 +4,7 @@ import { knownInstances } from '../../model/instances/index-of-instances.ts';
 import { membersByName } from '../../model/members/index-of-members.ts';
 import { thingOf } from '../../model/things.ts';
 import { countInstances, type InstanceCounts } from './states/counts.ts';
+import { readServer } from './states/readings.ts';
 import type { Verdict } from './verdict.ts';
 
 export interface ServerSummary {
@@ -11,6 +12,8 @@ export interface ServerSummary {
   /** Status in LXD or Incus: online, offline, evacuated, … */
   readonly status: string;
   readonly answers: boolean;
+  /** Why it is not working, in the words of the web UI: `daemon is down`, `powered off`, … */
+  readonly reason?: string | undefined;
   /** As on the pages. */
   readonly state: VerdictState;
   readonly isMaintenance: boolean;
@@ -26,6 +29,7 @@ export function summariseServers(facts: FactsView, verdict: Verdict): readonly S
   const membersInDoubt = new Set(unknown.map(({ member }) => member));
   return [...membersByName(facts).values()].map(({ answers, name, status }) => {
     const look = states.of(thingOf('server', name));
+    const reading = readServer(facts, name);
     const isMaintenance = look === 'maintenance';
     const state = verdictStates.find((candidate) => candidate === look) ?? (answers ? 'ok' : 'unknown');
     const instances = membersInDoubt.has(name) ? undefined : current?.filter(({ member }) => member === name);
@@ -33,6 +37,7 @@ export function summariseServers(facts: FactsView, verdict: Verdict): readonly S
       name,
       status,
       answers,
+      reason: reading.look === 'ok' ? undefined : reading.word,
       state: isMaintenance ? 'degraded' : state,
       isMaintenance,
       ...(instances && { instances: countInstances(instances, states) }),

@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
+import { renderStatus } from '../../../src/cli/status-text.ts';
 import type { TargetView } from '../../../src/engine/target.ts';
+import { toServerResponse } from '../../../src/http/responses/servers.ts';
+import { toVerdictResponse } from '../../../src/http/responses/verdict.ts';
+import { summariseServers } from '../../../src/verdict/incidents/servers.ts';
 import type { Verdict } from '../../../src/verdict/incidents/verdict.ts';
 import type { ObservedCluster } from '../../insights/targets.ts';
 import { temporaryFile } from '../../support/temporary.ts';
@@ -79,6 +83,19 @@ test('the pages say that the daemon is down, and that the instance passes its pr
   expect(textOf(page('/instances'))).toMatch(/web .*passes its probe/);
   expect(textOf(page('/'))).toContain('daemon is down');
   expect(textOf(page('/'))).not.toMatch(/offline|cut off/);
+});
+
+test.each([
+  ['daemon is down', node],
+  ['offline', {}],
+])('the table of `status` says "%s", as the pages do', (word, others) => {
+  const { read } = observe();
+  read(clusterWith(true, [], others));
+  const { input, verdict } = read(clusterWith(false, [], others));
+  const servers = summariseServers(input.facts, verdict).map(toServerResponse);
+  expect(renderStatus({ ...toVerdictResponse(verdict), servers }, input.nowMs)).toMatch(
+    new RegExp(`^a +Broken +${word} .*\\nb +OK +online `, 'm'),
+  );
 });
 
 test('History drops the doubt about an instance once it has passed its probe', () => {
