@@ -2,9 +2,10 @@ import { expect, test } from 'vitest';
 import { lookOfSection } from '../../src/ui/tabs.ts';
 import { summariseServers } from '../../src/verdict/incidents/servers.ts';
 import type { LatestResult } from '../../src/verdict/records.ts';
+import { Serving } from '../archive/serving.ts';
 import { start, viewsOf } from '../verdict/assessing.ts';
 import { lxd as smallCluster } from '../verdict/small-cluster.ts';
-import { renderAt, renderRecords, rowsOf } from './render.ts';
+import { renderAt, renderRecords, rowsOf, textOf } from './render.ts';
 
 test('the table marks the reachable servers that need a reboot', () => {
   const members = ['a', 'b', 'c'].map((name) => ({ name, url: '', status: 'online', roles: [] }));
@@ -36,4 +37,18 @@ test.each([
   expect(renderRecords('/', evaluator.records)).toContain(`<span class="state ${state}">does not answer</span>`);
   expect(lookOfSection(latest, 'servers')).toBe(state);
   expect(summariseServers(latest.input.facts, latest.verdict)[0]?.state).toBe(state);
+});
+
+test('the memory tile has the total of a server that only node_exporter reports', () => {
+  const [usedBytes, totalBytes] = [2 ** 30, 8 * 2 ** 30];
+  const daemons = ['a', 'b', 'c'].map((member) => ({
+    target: member,
+    up: member !== 'a',
+    facts: { host: { member, cpus: 4, memoryTotalBytes: totalBytes, memoryUsedBytes: usedBytes } },
+  }));
+  const observed = {
+    lxd: [...(smallCluster({}, { a: 'offline' }).lxd ?? []), ...daemons],
+    node: [{ target: 'a', facts: { hostMemory: { totalBytes, usedBytes } } }],
+  };
+  expect(textOf(new Serving().pass(2, observed).page('/'))).toContain('Memory 3.0 GiB of 24.0 GiB');
 });

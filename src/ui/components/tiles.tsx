@@ -37,7 +37,11 @@ function describeOther(page: Page, measure: Measure, describe: (text: string, va
   return current === undefined ? '' : describe(formatValue(units[measure], current), current);
 }
 
-const memoryOf = (page: Page): number => sum(hostsWith(page, 'serverMemory').map((host) => host.memoryTotalBytes));
+/** Of the hosts whose used memory is known. */
+function memoryOf({ facts }: Page): number {
+  const measured = [...hostMemories(facts).values()].filter(({ usedBytes }) => usedBytes !== undefined);
+  return sum(measured.map(({ totalBytes }) => totalBytes));
+}
 
 /** Names the server. For the only server, it names the device if node_exporter has measured it. */
 function describeHottest({ facts, onlyServer, usage }: Page): string {
