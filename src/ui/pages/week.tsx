@@ -26,6 +26,7 @@ import { describeBases, forecastColumn, spaceColumns } from '../tables/spaces.ts
 import { instanceUrl, probeUrl, urlOfThing, withQuery } from '../urls.ts';
 
 const ROWS = 8;
+const NEXT_CERTIFICATES = 3;
 
 function weekChoice(page: Page, { week }: Report) {
   const { atMs, records } = page;
@@ -152,7 +153,7 @@ const expiryColumns = ({ atMs }: Page): readonly Column<Expiry>[] => [
     title: 'Expires',
     kind: 'number',
     value: ({ expiresAtMs }) => expiresAtMs,
-    cell: ({ expiresAtMs }) => formatDate(expiresAtMs),
+    cell: ({ expiresAtMs }) => `${formatDate(expiresAtMs)} ${new Date(expiresAtMs).getFullYear()}`,
   },
 ];
 
@@ -170,6 +171,7 @@ function tables(page: Page, report: Report) {
   const { certificates, copies, filling, incidents, uptime, volumes } = sectionsOf(report);
   const { growth, name, pool, used } = spaceColumns(page);
   const [first] = filling.rows;
+  const expiresSoon = certificates.rows.length > 0;
   return (
     <>
       <Table
@@ -200,7 +202,14 @@ function tables(page: Page, report: Report) {
         <Table id="uptime" {...uptime} columns={downtimeColumns(page)} pageSize={ROWS} />
         <div class="stack even">
           <Table id="snapshots" {...copies} columns={snapshotColumns(page)} pageSize={ROWS} />
-          <Table id="certificates" {...certificates} columns={expiryColumns(page)} pageSize={ROWS} />
+          <Table
+            id="certificates"
+            {...certificates}
+            rows={expiresSoon ? certificates.rows : report.certificates.slice(0, NEXT_CERTIFICATES)}
+            columns={expiryColumns(page)}
+            pageSize={ROWS}
+            aside={expiresSoon ? undefined : 'next to expire'}
+          />
         </div>
       </div>
     </>
