@@ -53,7 +53,6 @@ const forIncus = (code: string): string =>
   code
     .replaceAll(/(?<=^|[;&|] |')lxc /gm, 'incus ')
     .replaceAll('snap.lxd.daemon', 'incus')
-    .replaceAll('/var/snap/lxd/common/lxd/logs/lxd.log', '/var/log/incus/incusd.log')
     .replaceAll('/var/snap/lxd/common/lxd', '/var/lib/incus');
 
 const forSouthbound = (code: string): string =>

@@ -23,8 +23,12 @@ test.each(['InstanceDown', 'InstanceDown.md'])('/runbooks/%s is rendered', async
   expect(body).toContain('href="README.md#other-installations"');
 });
 
-test('every fault has a runbook', async () => {
-  for (const { name } of faults) expect((await server.inject(`/runbooks/${name}`)).statusCode, name).toBe(200);
+test('every fault has a runbook, without a path to the LXD or Incus log, which depends on the package', async () => {
+  for (const { name } of faults) {
+    const { body, statusCode } = await server.inject(`/runbooks/${name}`);
+    expect(statusCode, name).toBe(200);
+    expect(body, name).not.toMatch(/\b(lxd|incusd?)\.log\b/);
+  }
 });
 
 test.each(['Nothing', '..%2FREADME.md', '%00'])('/runbooks/%s is not found', async (name) => {
