@@ -119,59 +119,61 @@ function describeCluster(id: OvnClusterId): void {
     expect(page.value('ovn_nb_cfg')).toBe(0);
   });
 
-  describe.runIf(id === '107')('a child network', () => {
-    const subnet = (address: string) => `ipv4.address=${address}/27 ipv4.nat=false ipv6.address=none`;
-    const egressOf = async (...networks: string[]) => {
-      const page = await rackwatch.scrape();
-      return networks.map((network) => page.value('rackwatch_network_egress', { project: 'default', network }));
-    };
-    afterAll(async () => {
-      await lab.incus('delete -f @kid');
-      await lab.incus('project delete guest');
-      for (const name of ['lower', 'idle', 'upper']) await lab.incus(`network delete ${name}`);
-    });
-
-    test('is no fault, even if its parent is shared, and has a name and a path without an instance', async () => {
-      const lines = [
-        `network create upper --type ovn network=UPLINK ${subnet('203.0.113.129')}`,
-        `network create lower --type ovn parent=upper ${subnet('203.0.113.161')}`,
-        'network create idle --type ovn parent=upper ipv4.address=10.10.5.1/24 ipv4.nat=true ipv6.address=none',
-        'project create guest -c features.networks=true -c restricted=true -c restricted.networks.access=upper',
-        'launch bb @kid -n lower --target m2',
-        'network forward create lower 203.0.113.11 target_address=203.0.113.162',
-      ];
-      expect(await faultsDuring(lines)).toEqual([]);
-      expect((await rackwatch.scrape()).value('ovn_network_info', { lxd_network: 'idle' })).toBe(1);
-      expect(await egressOf('upper', 'lower', 'idle')).toEqual([1, 1, 1]);
-    });
-
-    test('is cut off without its route, unlike its parent', async () => {
-      const setFilter = async (prefix: '' | 'no ') => {
-        const lines = [11, 12, 13].map((host) => `${prefix}neighbor 10.197.107.${host} prefix-list lower in`);
-        await lab.vtysh('configure', 'router bgp 65000', 'address-family ipv4', ...lines);
-        await lab.vtysh('clear bgp * soft in');
+  // Incus 6.0 has no child networks.
+  if (id === '107')
+    describe('a child network', () => {
+      const subnet = (address: string) => `ipv4.address=${address}/27 ipv4.nat=false ipv6.address=none`;
+      const egressOf = async (...networks: string[]) => {
+        const page = await rackwatch.scrape();
+        return networks.map((network) => page.value('rackwatch_network_egress', { project: 'default', network }));
       };
-      const rules = ['deny 203.0.113.160/27', 'permit any'];
-      await lab.vtysh('configure', ...rules.map((rule, index) => `ip prefix-list lower seq ${index + 1} ${rule}`));
-      await setFilter('');
-      await waitForFault(rackwatch, 'PrefixUnreachable prefix.203.0.113.160/27');
-      expect(await egressOf('upper', 'lower')).toEqual([1, 0]);
-      await setFilter('no ');
-      await waitForFault(rackwatch, undefined);
-    });
+      afterAll(async () => {
+        await lab.incus('delete -f @kid');
+        await lab.incus('project delete guest');
+        for (const name of ['lower', 'idle', 'upper']) await lab.incus(`network delete ${name}`);
+      });
 
-    test('has a port that stays up without flows if its instance restarts while ovn-controller hangs', async () => {
-      lab.signal('m2', 'SIGSTOP');
-      try {
-        await lab.incus('restart -f @kid');
-        await waitForFault(rackwatch, 'OvnPortDown nic.default.n107-kid.eth0', 'not installed');
-        expect((await rackwatch.scrape()).value('ovn_port_up', { name: 'n107-kid' })).toBe(1);
-      } finally {
-        lab.signal('m2', 'SIGCONT');
-      }
-      await waitForFault(rackwatch, undefined);
+      test('is no fault, even if its parent is shared, and has a name and a path without an instance', async () => {
+        const lines = [
+          `network create upper --type ovn network=UPLINK ${subnet('203.0.113.129')}`,
+          `network create lower --type ovn parent=upper ${subnet('203.0.113.161')}`,
+          'network create idle --type ovn parent=upper ipv4.address=10.10.5.1/24 ipv4.nat=true ipv6.address=none',
+          'project create guest -c features.networks=true -c restricted=true -c restricted.networks.access=upper',
+          'launch bb @kid -n lower --target m2',
+          'network forward create lower 203.0.113.11 target_address=203.0.113.162',
+        ];
+        expect(await faultsDuring(lines)).toEqual([]);
+        expect((await rackwatch.scrape()).value('ovn_network_info', { lxd_network: 'idle' })).toBe(1);
+        expect(await egressOf('upper', 'lower', 'idle')).toEqual([1, 1, 1]);
+      });
+
+      test('is cut off without its route, unlike its parent', async () => {
+        const setFilter = async (prefix: '' | 'no ') => {
+          const lines = [11, 12, 13].map((host) => `${prefix}neighbor 10.197.107.${host} prefix-list lower in`);
+          await lab.vtysh('configure', 'router bgp 65000', 'address-family ipv4', ...lines);
+          await lab.vtysh('clear bgp * soft in');
+        };
+        const rules = ['deny 203.0.113.160/27', 'permit any'];
+        await lab.vtysh('configure', ...rules.map((rule, index) => `ip prefix-list lower seq ${index + 1} ${rule}`));
+        await setFilter('');
+        await waitForFault(rackwatch, 'PrefixUnreachable prefix.203.0.113.160/27');
+        expect(await egressOf('upper', 'lower')).toEqual([1, 0]);
+        await setFilter('no ');
+        await waitForFault(rackwatch, undefined);
+      });
+
+      test('has a port that stays up without flows if its instance restarts while ovn-controller hangs', async () => {
+        lab.signal('m2', 'SIGSTOP');
+        try {
+          await lab.incus('restart -f @kid');
+          await waitForFault(rackwatch, 'OvnPortDown nic.default.n107-kid.eth0', 'not installed');
+          expect((await rackwatch.scrape()).value('ovn_port_up', { name: 'n107-kid' })).toBe(1);
+        } finally {
+          lab.signal('m2', 'SIGCONT');
+        }
+        await waitForFault(rackwatch, undefined);
+      });
     });
-  });
 
   test('the gateway of a network that Incus still lists is missing if it is removed from OVN', async () => {
     const [router = ''] = /incus-net\d+-lr/.exec(await lab.nbctl('lr-list')) ?? [];
