@@ -23,6 +23,16 @@ export const loadConfig = (file: string, sources: readonly AnySource[], insights
 function readConfigFile(file: string, sources: readonly AnySource[], insights: readonly AnyInsight[]) {
   const { fault, text } = tryReadText(file);
   if (fault !== undefined) throw new ConfigError([`${file} ${fault}`]);
+  return readConfigText(text, file, sources, insights);
+}
+
+/** Validates the text as if it were in the file. @throws ConfigError */
+export function readConfigText(
+  text: string,
+  file: string,
+  sources: readonly AnySource[],
+  insights: readonly AnyInsight[],
+) {
   const yaml = readYaml(text, file);
   const schema = configSchema(sources, insights);
   const value = resolvePaths(expandShortForms(schema, yaml.value), dirname(file));

@@ -1,9 +1,7 @@
 import { accessSync, constants, existsSync, mkdirSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { tryReadText } from '../../config/configured-file.ts';
-import { readYaml, validate } from '../../config/problems.ts';
-import { configSchema } from '../../config/schema.ts';
-import { expandShortForms } from '../../config/short-forms.ts';
+import { readConfigText } from '../../config/load.ts';
 import { insights } from '../../insights/index.ts';
 import { readText } from '../../protocols/text-file.ts';
 import { sources } from '../../sources/index.ts';
@@ -14,9 +12,7 @@ import type { Discovery } from './render.ts';
 
 /** @throws ConfigError if the text is not a valid configuration */
 export function checkConfigText(file: string, text: string): void {
-  const yaml = readYaml(text, file);
-  const schema = configSchema(sources, insights);
-  validate(schema, yaml, expandShortForms(schema, yaml.value));
+  readConfigText(text, file, sources, insights);
 }
 
 /** Keeps the line endings and the byte order mark of an existing file. @throws ConfigError if the text is not valid */
