@@ -13,12 +13,8 @@ const exceptions: readonly RegExp[] = [
   /: ProbeFailing has begun .*\(lasting\)/,
   // Without the carriers of the server, those of the switch count. They differ for a half dead cable.
   /^GET \/1\.0\/resources .*: BondLegLost has begun/,
-  // These two cables are miswired. The series for that fault stays, and each series has an alert of its own.
-  /^GET \/1\.0\/resources .*: rackwatch_cable_fault\{.*member="orilla".*fault="one_end_down"\} is missing/,
   // Without the bonds of the server, the switch reports its bundle, whose only port with a link has left it.
   /^GET \/(1\.0\S*)? .*: RedundancyExhausted has begun for redundancy.bond_leg.sw01 Po1 \(lasting\)/,
-  // PrefixUnreachable is aggregated over the routers, so the others keep its alert.
-  /^\S+ \/1\.0\/(instances|operations)\/.*: rackwatch_route_received\{router="frr3".* is missing/,
   // A server that is no longer known to be powered off is still offline.
   /^IPMI 0h 1h .*: MemberOffline has begun .*\(lasting\)/,
   // One finding reports the loss of the providers in both families. The family that is still read gets its own.

@@ -1,7 +1,7 @@
 import { type DatedFinding, labelSetsOf } from '../../../src/checks/framework/finding.ts';
 import { metricNamesIn } from '../../../src/checks/framework/metric-names.ts';
 import type { Preflight } from '../../../src/preflight/preflight.ts';
-import { rules } from '../../alerts/shipped.ts';
+import { alerts, rules } from '../../alerts/shipped.ts';
 
 /** What a user sees after one read. */
 export interface Observation {
@@ -66,11 +66,11 @@ function seriesOfAlert(fault: DatedFinding, families: ReadonlyMap<string, readon
   return [...carriers, ...read.flatMap((name) => families.get(name) ?? []).filter(isOfThing)];
 }
 
-/** The PromQL of an alert, and that of the recording rules that it reads, except those for other scrape targets. */
+/** The PromQL of an alert, and that of the recording rules that it reads. */
 function expressionOf(alert: string): string {
-  const { expr = '' } = rules.find((rule) => rule.alert === alert) ?? {};
+  const { expr = '' } = alerts.find((rule) => rule.alert === alert) ?? {};
   const names = metricNamesIn(expr);
-  const read = rules.filter(({ record = '' }) => names.has(record) && !record.includes(':foreign_'));
+  const read = rules.filter(({ record = '' }) => names.has(record));
   return [expr, ...read.map((rule) => rule.expr)].join(' ');
 }
 
