@@ -82,7 +82,10 @@ function startIpmi(board: Board, isUnresponsive: () => boolean, refresh: () => v
   });
   return listenUdp((datagram) => {
     if (isUnresponsive()) return undefined;
+    const { firmware } = board;
     refresh();
+    // A BMC restarts to run another firmware.
+    if (board.firmware !== firmware) server.restart();
     return server.answer(datagram);
   });
 }
