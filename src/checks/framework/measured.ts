@@ -4,7 +4,7 @@ import type { Check, CheckContext, LacksInput } from './check.ts';
 import { type Count, type Counter, countsOf } from './counts.ts';
 import { type Fault, labelSetsOf } from './finding.ts';
 import { metricsOf } from './metric-names.ts';
-import { targetsOf } from './missing-input.ts';
+import { hasFailedReads } from './missing-input.ts';
 import { hasRate, type Reading, rateOf } from './readings.ts';
 
 /** A current series of a metric. */
@@ -85,15 +85,6 @@ export const untilMeasured =
     const isMissing = counts.length === 0 || !counts.every(isCurrent);
     return isMissing && hasFailedReads(context, source) ? 'unread' : undefined;
   };
-
-function hasFailedReads(context: CheckContext, source: FactsOf<object>): boolean {
-  const targets = targetsOf(context, source);
-  const isOutOfDate = context.facts.of(source).some(({ facts }) => targets[0]?.profile.isCurrent?.(facts) === false);
-  const hasFailed = targets.some(
-    ({ failed, partial, refused, up }) => !up || [...failed, ...partial].some((name) => !refused.includes(name)),
-  );
-  return isOutOfDate || hasFailed;
-}
 
 /** Groups series by some of their labels. Each group has at least one. */
 export const groupSeries = <L extends string>(series: readonly Measured<L>[], ...names: readonly NoInfer<L>[]) =>

@@ -18,6 +18,15 @@ export const awaitedIf =
 export const targetsOf = ({ targets }: Pick<CheckInput, 'targets'>, { alternativeSource, source }: FactsOf<object>) =>
   targets.filter((target) => target.source === source || target.source === alternativeSource);
 
+export function hasFailedReads(context: CheckContext, source: FactsOf<object>): boolean {
+  const targets = targetsOf(context, source);
+  const isOutOfDate = context.facts.of(source).some(({ facts }) => targets[0]?.profile.isCurrent?.(facts) === false);
+  const hasFailed = targets.some(
+    ({ failed, partial, refused, up }) => !up || [...failed, ...partial].some((name) => !refused.includes(name)),
+  );
+  return isOutOfDate || hasFailed;
+}
+
 /** The `stale_after` of a source. 0 if it is not configured. */
 export const maxAgeMsOf = (input: Pick<CheckInput, 'targets'>, source: FactsOf<object>): number =>
   targetsOf(input, source)[0]?.maxAgeMs ?? 0;

@@ -10,6 +10,7 @@ import { defineFault, type FaultDefinition } from '../framework/definition.ts';
 import type { Fault } from '../framework/finding.ts';
 import { type Finding, labelSetsOf } from '../framework/finding.ts';
 import { isCurrent } from '../framework/measured.ts';
+import { hasFailedReads, unreadIf } from '../framework/missing-input.ts';
 import { identifyPort } from './switch-ports.ts';
 
 /** When a server dies or boots, one end of its cable is read before the other. */
@@ -83,13 +84,19 @@ function findReplacedNeighbors({ counts }: CheckContext): readonly Fault[] {
     }));
 }
 
+const whilePortIsUnread = unreadIf((previous, context) => {
+  const [{ ifName, switch: target } = {}] = labelSetsOf(previous);
+  const ofPort = countsOf(context.counts, neighbors).filter(({ keys }) => keys[0] === target && keys[1] === ifName);
+  return !ofPort.some(isCurrent) && hasFailedReads(context, switchFacts);
+});
+
 const switchNeighborChanged = defineFault({
   name: 'SwitchNeighborChanged',
   action: 'Check whether the cable at NAME was moved on purpose',
   stableText: 'NAME leads to another device',
   reportsPastEvents: true,
   metrics: ['switch_neighbor_info'],
-  check: { part: 'network', counter: neighbors, find: findReplacedNeighbors },
+  check: { part: 'network', counter: neighbors, lacksInput: whilePortIsUnread, find: findReplacedNeighbors },
   alert: {
     group: 'switch',
     component: 'switch',

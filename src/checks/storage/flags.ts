@@ -1,8 +1,6 @@
 import { thingId, thingOf } from '../../model/things.ts';
 import type { CephFacts } from '../../sources/ceph/facts.ts';
-import { cephFacts } from '../../sources/ceph/facts.ts';
 import type { TargetInput } from '../framework/check.ts';
-import { forEachTarget } from '../framework/check.ts';
 import { countsOf } from '../framework/counts.ts';
 import { defineFault, type FaultDefinition, mutedInMaintenance } from '../framework/definition.ts';
 import type { Fault } from '../framework/finding.ts';
@@ -121,7 +119,8 @@ const cephScrubDisabled = defineFault({
   metrics: ['rackwatch_ceph_flag_set'],
   check: {
     part: 'storage',
-    find: forEachTarget(cephFacts, ({ health }, { target }) =>
+    lacksInput: duringAnOutage,
+    find: ifFresh(({ health }, { target }) =>
       (health?.flags ?? [])
         .filter((flag) => flag === 'noscrub' || flag === 'nodeep_scrub')
         .map((flag) => ({

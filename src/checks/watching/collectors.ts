@@ -4,6 +4,7 @@ import { currentList } from '../../model/known-list.ts';
 import { measureJoins } from '../../model/members/joins/misses.ts';
 import { thingId, thingOf } from '../../model/things.ts';
 import { bmcFacts } from '../../sources/bmc/facts.ts';
+import { cephFacts } from '../../sources/ceph/facts.ts';
 import { lxdFacts } from '../../sources/lxd/facts.ts';
 import { ovnFacts } from '../../sources/ovn/facts.ts';
 import { type CheckContext, systemOf, type WatchedTarget } from '../framework/check.ts';
@@ -14,6 +15,7 @@ import type { Fault } from '../framework/finding.ts';
 import { isAbsence } from '../framework/finding.ts';
 import { ratioLimit } from '../framework/limit.ts';
 import { measuredCheck } from '../framework/measured.ts';
+import { awaitedIf, hasFailedReads } from '../framework/missing-input.ts';
 import { poolFields } from '../members/pools.ts';
 import { listServersWithoutQuorum } from '../network/ovn-databases.ts';
 import { newCertificateOf } from './new-certificate.ts';
@@ -249,12 +251,20 @@ function findIncompleteJoins({ counts, facts, findings, limits, nowMs }: CheckCo
     }));
 }
 
+/** A failed read hides a join, and its count begins again afterwards. */
+const untilMatched = awaitedIf(({ name }, context) => {
+  if (context.findings.some(isAbsence)) return false;
+  const measured = measureJoins(context.facts).find(({ join }) => join === name);
+  if (measured) return 1 - measured.missed / measured.total < context.limits.of(minCoverage);
+  return [lxdFacts, cephFacts, ovnFacts].some((source) => hasFailedReads(context, source));
+});
+
 const joinIncomplete = defineFault({
   name: 'JoinIncomplete',
   action: 'Add the names that rackwatch doctor lists under members in the configuration',
   limit: minCoverage,
   metrics: ['rackwatch_join_coverage_ratio'],
-  check: { part: 'watching', counter: coverages, find: findIncompleteJoins },
+  check: { part: 'watching', counter: coverages, lacksInput: untilMatched, find: findIncompleteJoins },
   alert: {
     group: 'insights',
     component: 'rackwatch',
