@@ -73,14 +73,16 @@ export function withEarliestStarts(
   const isSettled = (finding: DatedFinding) =>
     !finding.cause && !finding.isUnconfirmed && !finding.awaitsFirstRead && affectsState(finding);
   const causes = new Map(findings.map(({ cause, key }) => [key, cause && findingKey(cause)]));
+  const expired = new Set(findings.filter(({ oldEvidence }) => oldEvidence?.isExpired).map(({ key }) => key));
   const earlierRoots = previous.filter(isSettled);
   const effects = Map.groupBy(earlierRoots, ({ key }) => causes.get(key));
   const absences = Map.groupBy(earlierRoots.filter(isAbsence), ({ thing }) => thing);
   return findings.map((finding) => {
-    // A failed read is only the reason why an older fault is unknown.
-    if (!isSettled(finding) || finding.state === 'unknown' || finding.wait) return finding;
+    // A failed read is only the reason why an older fault is unknown, but a silent server also has effects on others.
+    const isFailedRead = finding.state === 'unknown' && !isAbsence(finding);
+    if (!isSettled(finding) || isFailedRead || finding.wait) return finding;
     const forerunners = [
-      ...(effects.get(finding.key) ?? []),
+      ...(effects.get(finding.key) ?? []).filter(({ key }) => finding.state !== 'unknown' || !expired.has(key)),
       ...((isAbsence(finding) && absences.get(finding.thing)) || []),
     ];
     const sinceMs = forerunners
