@@ -98,7 +98,11 @@ export class ValueRecorder {
 
   /** Hands the minutes that are not written yet to the next checkpoint. */
   draft(): void {
-    if (this.#open) this.#files.append(this.#open, this.#openMeans(), 'draft');
+    // Exact amounts would make each checkpoint half as large again. Without a gap, the mean is close enough after a crash.
+    const means = this.#openMeans().map(
+      ([series, mean]) => [series, mean && !mean.gap ? { value: mean.value } : mean] as const,
+    );
+    if (this.#open) this.#files.append(this.#open, means, 'draft');
   }
 
   /** False in a process that only reads the archive. */

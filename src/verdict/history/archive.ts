@@ -1,5 +1,5 @@
 import type { Logger } from 'pino';
-import { loadCounters, saveCounters } from '../../archive/counter-file.ts';
+import { deleteCounters, loadCounters, saveCounters } from '../../archive/counter-file.ts';
 import { disk } from '../../archive/disk.ts';
 import { InstanceRegister } from '../../archive/instance-register.ts';
 import { tryAll } from '../../archive/journal.ts';
@@ -127,16 +127,19 @@ export class Archive {
     if (this.#startedAtMs === undefined) return;
     this.values.flush();
     this.uptime.flush();
-    this.#save();
+    this.#save('final');
   }
 
-  #save(): void {
+  #save(kind?: 'final'): void {
     this.failures.attempt('write the checkpoint of the archive', () => {
+      const { folders } = this.#journals.lasting;
+      // After a crash, readings that are older than the checkpoint would count some usage twice.
+      if (this.#hasLoadedCounters) deleteCounters(folders);
       this.values.draft();
       this.uptime.draft();
       tryAll(this.#journals.all, (journal) => journal.checkpoint());
       this.#register.save();
-      if (this.#hasLoadedCounters) saveCounters(this.#journals.lasting.folders, this.#usage);
+      if (this.#hasLoadedCounters && kind === 'final') saveCounters(folders, this.#usage);
     });
   }
 

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { findScenario } from '../../../src/demo/scenarios/index.ts';
 import { buildServer } from '../../../src/http/server.ts';
@@ -62,6 +63,16 @@ test('the totals are the increase of the counters, across a stop, a restart of r
       const value = table?.rows.find((row) => row.name === name)?.[key as keyof typeof counters] ?? 0;
       expect(((key === 'cpuHours' ? 3600 : 1) * value) / increase, `${name} ${key}`).toBeCloseTo(1, 2);
     }
+});
+
+test('the readings of a stop are used once, so a crash after the next start counts nothing twice', async () => {
+  const demo = await watch('lxd');
+  const file = `${demo.app.config.expectations.state_file}.archive/counters.v1.jsonl`;
+  await demo.scrape();
+  await demo.restart();
+  expect(existsSync(file)).toBe(true);
+  await demo.scrape();
+  expect(existsSync(file)).toBe(false);
 });
 
 test('the page, the API and the report have the same order', async () => {
