@@ -81,10 +81,12 @@ function listReads(run: () => void): readonly string[] {
 /** The days that a page needs of each kind of file, and the most files with values that it may read in one week. */
 const pages = [
   ['/instances', { values: 1 }, 16],
-  ['/?range=week', { values: 7 }, 16],
+  // The means of the instances need their running times.
+  ['/?range=week', { values: 7, uptime: 7 }, 16],
   ['/instances/web/blog?range=month', { values: 30, space: 30, uptime: 90, incidents: 90 }, 1],
   ['/instances/web/blog?range=year', { values: 365, space: 365, incidents: 90 }, 1],
-  ['/week', { values: 7, space: 28, uptime: 14, incidents: 14 }, 1],
+  // The largest users are chosen among all instances.
+  ['/week', { values: 7, space: 28, uptime: 14, incidents: 14 }, 16],
   ['/history', { incidents: 397 }, 0],
 ] as const;
 
