@@ -55,6 +55,10 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
   await expectPagesWithFiles((path) => fetchText(url + path, login));
   expect((await fetch(`${url}/metrics`)).status).toBe(401);
 
+  // `run` rejects unless the exit code is 0.
+  await host.run(block('sh', /^sudo rackwatch rehearse Outage$/m), cwd);
+  expect(inbox.mails.map(({ subject }) => subject)).toContainEqual(expect.stringContaining('Outage'));
+
   await onCluster(stopCommands);
   const status = () => host.run(`${block('sh', /^sudo rackwatch status$/m).trim()} || echo "exit $?"`, cwd);
   await until(async () => /InstanceDown instance\.default\.canary\n.*exit 1\n$/s.test(await status()), {
@@ -62,9 +66,6 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
     everyMs: 3000,
     timeoutMs: 180_000,
   });
-  // `run` rejects unless the exit code is 0.
-  await host.run(block('sh', /^sudo rackwatch rehearse Outage$/m), cwd);
-  expect(inbox.mails.map(({ subject }) => subject)).toContainEqual(expect.stringContaining('Outage'));
 
   const mail = await until(() => inbox.mails.find(({ text }) => text.includes('canary')), {
     what: 'a mail',
@@ -80,8 +81,8 @@ export async function walkThrough({ network, onCluster, ownAddress, start, stopC
   const [, card = 'no link'] = /^Open or accept: (\S+)$/m.exec(message) ?? [];
   expect(mail.text).toContain(card);
   // Of several faults of one kind, the title and the link have the first.
-  const [name] = title.split(' ');
-  expect(await fetchText(card, login)).toMatch(new RegExp(`(lxc|incus) start ${name}.*Until morning`, 's'));
+  const [name] = title.replace(/^default\//, '').split(' ');
+  expect(await fetchText(card, login)).toMatch(new RegExp(`(lxc|incus) start ${name}\\b.*Until morning`, 's'));
   expect(mail.text + mail.html).not.toMatch(/Silence|\(or incus\)/);
   const readChecksums = () => readFileSync(host.hostPath('/etc/prometheus/rackwatch-checksums.json'), 'utf8');
   const checksums = readChecksums();
