@@ -49,7 +49,11 @@ export function testSiteOutages(release: 'lxd' | '6' | '7'): void {
 
   async function repair(...args: string[]): Promise<void> {
     await step(...args);
-    const resolved = [expect.stringMatching(/^resolved /)];
+    await expectRecovery(1);
+  }
+
+  async function expectRecovery(faultCount: number): Promise<void> {
+    const resolved = Array(faultCount).fill(expect.stringMatching(/^resolved /));
     expect(await pass(10, 120)).toEqual([resolved, resolved]);
     // A fourth loss would be a fault of its own, unless the probe has passed for 15 rounds in between.
     if (++repairs % 3 === 0) await pass(24, 120);
@@ -143,6 +147,10 @@ export function testSiteOutages(release: 'lxd' | '6' | '7'): void {
     const { parts, sentence } = await onServer.rackwatch.verdict();
     expect(sentence).toContain('is not started');
     expect(parts.flatMap(({ findings }) => findings).filter(({ check }) => check.startsWith('Dns'))).toEqual([]);
-    await repair('free_dns_port');
+    // The bridge `spare` can't start either. It has no instances, so it is a fault of its own.
+    const warning = ['warning NetworkUnavailable'];
+    expect(await pass(8, 120)).toEqual([warning, warning]);
+    await step('free_dns_port');
+    await expectRecovery(2);
   });
 }
